@@ -83,8 +83,8 @@ public final class ConnectionOptions {
         String password =
                 PasswordSource.read(PASSWORD_FILE, passwordFile, PASSWORD_VARIABLE, environment);
         if ("".equals(user)) {
-            throw new CommandException(
-                    ExitCode.USAGE, USER + "= is empty; write " + USER + "=NAME, or leave it out");
+            throw CommandException.usage(
+                    USER + "= is empty; write " + USER + "=NAME, or leave it out");
         }
         String given = user == null ? environment.getOrDefault(USER_VARIABLE, "") : user;
         return given.isEmpty() && password.isEmpty()
@@ -109,8 +109,7 @@ public final class ConnectionOptions {
                     .map(Address::parse)
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     (given == null ? "KV_SERVER: " : "--server: ") + e.getMessage());
         }
     }

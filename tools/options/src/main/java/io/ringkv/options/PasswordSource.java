@@ -1,6 +1,5 @@
 package io.ringkv.options;
 
-import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.text.NoTextException;
 import io.ringkv.runtime.text.TextLines;
 
@@ -42,12 +41,9 @@ public final class PasswordSource {
         try {
             return String.join("\n", TextLines.of(file)).strip();
         } catch (NoTextException e) {
-            throw new CommandException(ExitCode.USAGE, option + "=" + file + ": " + e.getMessage());
+            throw CommandException.usage(option + "=" + file + ": " + e.getMessage());
         } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    option + "=" + file + " cannot be read: " + FileProblem.why(e)
-                            + "; check the path");
+            throw CommandException.unreadable(option + "=" + file, e);
         }
     }
 }

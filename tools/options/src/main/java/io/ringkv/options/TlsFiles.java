@@ -1,7 +1,6 @@
 package io.ringkv.options;
 
 import io.ringkv.client.Tls;
-import io.ringkv.runtime.process.FileProblem;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -25,11 +24,9 @@ public final class TlsFiles {
         try {
             return loader.read();
         } catch (FileSystemException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    option + " cannot be read: " + FileProblem.why(e) + "; check the path");
+            throw CommandException.unreadable(option, e);
         } catch (IOException e) {
-            throw new CommandException(ExitCode.USAGE, option + ": " + e.getMessage());
+            throw CommandException.usage(option + ": " + e.getMessage());
         }
     }
 }

@@ -85,8 +85,7 @@ final class TlsOptions {
                     () -> tls.with(certificateFile, keyFile));
         }
         if (certificateFile != null || keyFile != null) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     CERTIFICATE + " and " + KEY + " belong together; give both, or neither");
         }
         boolean wanted = on || tls != SYSTEM || isOn(environment.getOrDefault(VARIABLE, ""));
@@ -109,8 +108,7 @@ final class TlsOptions {
             case "true", "1" -> true;
             case "false", "0", "" -> false;
             default ->
-                throw new CommandException(
-                        ExitCode.USAGE, VARIABLE + "=" + text + " is neither true nor false");
+                throw CommandException.usage(VARIABLE + "=" + text + " is neither true nor false");
         };
     }
 }

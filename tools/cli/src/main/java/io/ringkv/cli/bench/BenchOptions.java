@@ -1,9 +1,7 @@
 package io.ringkv.cli.bench;
 
 import io.ringkv.cli.command.invocation.Bounds;
-import io.ringkv.client.core.Durations;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Limits;
 
 import org.jspecify.annotations.Nullable;
@@ -74,12 +72,7 @@ final class BenchOptions {
     private String level = "quorum";
 
     void validate() {
-        if (Durations.nanos(duration) == 0) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "--duration=" + duration + " is not a duration with its unit, from 1ms to "
-                            + Durations.LARGEST + "; write --duration=10s");
-        }
+        Duration unused = duration();
         Bounds.number("--connections", connections, 1, CONNECTIONS_MAX);
         Bounds.number("--pipeline", pipeline, 1, PIPELINE_MAX);
         Bounds.number("--rate", rate == null ? 1 : rate, 1, RATE_MAX);
@@ -90,8 +83,7 @@ final class BenchOptions {
                 || valueBytesMin() < 1
                 || valueBytesMin() > valueBytesMax()
                 || valueBytesMax() > Limits.VALUE_BYTES_CEILING) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     VALUE_BYTES + "=" + valueBytes + " is not a length from 1 to "
                             + Limits.VALUE_BYTES_CEILING + " bytes, or a range of lengths; write "
                             + VALUE_BYTES + "=100 or " + VALUE_BYTES + "=100..2000");
@@ -103,13 +95,11 @@ final class BenchOptions {
         long inFlightBytes = (long) connections * pipeline * valueBytesMax();
         long budget = Runtime.getRuntime().maxMemory() / 2;
         if (inFlightBytes > budget) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "--connections, --pipeline and " + VALUE_BYTES + " make "
-                            + (inFlightBytes >> 20)
-                            + " MiB of values in flight, but this command only has memory for "
-                            + (budget >> 20)
-                            + " MiB; lower one of them, or set KV_JAVA_OPTS=-Xmx2g");
+            throw CommandException.usage("--connections, --pipeline and " + VALUE_BYTES + " make "
+                    + (inFlightBytes >> 20)
+                    + " MiB of values in flight, but this command only has memory for "
+                    + (budget >> 20)
+                    + " MiB; lower one of them, or set KV_JAVA_OPTS=-Xmx2g");
         }
     }
 
@@ -125,7 +115,7 @@ final class BenchOptions {
     }
 
     Duration duration() {
-        return Duration.ofNanos(Durations.nanos(duration));
+        return Bounds.duration("--duration", duration, "10s");
     }
 
     int connections() {

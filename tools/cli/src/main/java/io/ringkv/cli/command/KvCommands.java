@@ -85,20 +85,16 @@ public final class KvCommands implements Commands {
     public int run(Streams streams, RunContext context, String... args) {
         for (String arg : args) {
             if (arg.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-                streams.err()
-                        .print("kv: '" + arg + "' has characters that this locale cannot "
-                                + "represent; nothing was done. Set LC_ALL=C.UTF-8, or pipe the "
-                                + "line into kv\n");
-                streams.err().flush();
+                streams.printMessage("'" + arg + "' has characters that this locale cannot "
+                        + "represent; nothing was done. Set LC_ALL=C.UTF-8, or pipe the "
+                        + "line into kv");
                 return ExitCode.USAGE;
             }
         }
         int exitCode = execute(streams, context, withCall(args));
         boolean outputFailed = streams.out().checkError() && !Output.isBrokenPipe(streams.out());
         if (outputFailed && exitCode == ExitCode.OK) {
-            streams.err()
-                    .print("kv: the output could not be written completely; is the disk full?\n");
-            streams.err().flush();
+            streams.printMessage("the output could not be written completely; is the disk full?");
             return ExitCode.USAGE;
         }
         return exitCode;
@@ -125,11 +121,9 @@ public final class KvCommands implements Commands {
             return commandLine(streams, context, args).execute(args);
         } catch (OutOfMemoryError e) {
             // The command's memory is unreachable by now, so this message can be allocated.
-            streams.err()
-                    .print("kv: the value needs more memory than this command has. A write may "
-                            + "have been applied: check with kv get. For more memory, set "
-                            + "KV_JAVA_OPTS=-Xmx2g\n");
-            streams.err().flush();
+            streams.printMessage("the value needs more memory than this command has. A write may "
+                    + "have been applied: check with kv get. For more memory, set "
+                    + "KV_JAVA_OPTS=-Xmx2g");
             return ExitCode.REJECTED;
         }
     }
@@ -216,23 +210,20 @@ public final class KvCommands implements Commands {
     }
 
     private static String usageError(ParameterException error, String... given) {
-        if (error instanceof UnmatchedArgumentException unmatched
-                && LIST_ALIASES.contains(unmatched.getUnmatched().get(0))
-                && error.getCommandLine().getParent() == null) {
-            return "there is no such command; kv scan lists keys";
-        }
-        if (error instanceof UnmatchedArgumentException unmatched
-                && ServerPrograms.ALL.containsKey(unmatched.getUnmatched().get(0))
-                && error.getCommandLine().getParent() == null) {
-            String program = unmatched.getUnmatched().get(0);
-            return "'" + program + "' must be the first word; write: kv " + program
-                    + " [its options]";
-        }
-        if (error instanceof UnmatchedArgumentException unmatched
-                && error.getCommandLine().getCommandName().equals("shell")
-                && unmatched.getUnmatched().get(0).startsWith(LineOptions.ON_ERROR)) {
-            return LineOptions.ON_ERROR + " goes before shell; write: kv " + LineOptions.ON_ERROR
-                    + "=stop shell";
+        if (error instanceof UnmatchedArgumentException unmatched) {
+            String word = unmatched.getUnmatched().get(0);
+            CommandLine command = error.getCommandLine();
+            if (command.getParent() == null && LIST_ALIASES.contains(word)) {
+                return "there is no such command; kv scan lists keys";
+            }
+            if (command.getParent() == null && ServerPrograms.ALL.containsKey(word)) {
+                return "'" + word + "' must be the first word; write: kv " + word
+                        + " [its options]";
+            }
+            if (command.getCommandName().equals("shell") && word.startsWith(LineOptions.ON_ERROR)) {
+                return LineOptions.ON_ERROR + " goes before shell; write: kv "
+                        + LineOptions.ON_ERROR + "=stop shell";
+            }
         }
         return UsageProblem.text(error, given);
     }

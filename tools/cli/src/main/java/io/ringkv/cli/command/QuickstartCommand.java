@@ -10,7 +10,6 @@ import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.quickstart.LocalStatus;
 import io.ringkv.cli.quickstart.Quickstart;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.process.OptionValue;
@@ -107,10 +106,8 @@ final class QuickstartCommand implements Callable<Integer> {
             String why = e instanceof NoSuchFileException
                     ? "the file system does not allow creating it"
                     : FileProblem.why(e);
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "cannot store the cluster's files in " + dir + ": " + why + " (" + e.getFile()
-                            + "); give another directory with --dir");
+            throw CommandException.usage("cannot store the cluster's files in " + dir + ": " + why
+                    + " (" + e.getFile() + "); give another directory with --dir");
         }
     }
 
@@ -123,10 +120,8 @@ final class QuickstartCommand implements Callable<Integer> {
         rejectInapplicableOptions();
         parseDir();
         if (Files.exists(dir) && !Files.isDirectory(dir)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "--dir=" + dir + " is a file; give a directory; start creates it if it is "
-                            + "missing");
+            throw CommandException.usage("--dir=" + dir
+                    + " is a file; give a directory; start creates it if it is " + "missing");
         }
         CommonOptions common = Objects.requireNonNull(options);
         Streams streams = common.streams();
@@ -153,7 +148,7 @@ final class QuickstartCommand implements Callable<Integer> {
         Problems problems = new Problems();
         dir = Path.of(OptionValue.read("--dir", dir.toString(), problems));
         if (!problems.isEmpty()) {
-            throw new CommandException(ExitCode.USAGE, problems.all().get(0));
+            throw CommandException.usage(problems.all().get(0));
         }
     }
 
@@ -170,8 +165,7 @@ final class QuickstartCommand implements Callable<Integer> {
             throw ignored("--servers", "start");
         }
         if (servers != null && (nodes != null || coordinators != null)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--servers cannot be combined with --nodes or --coordinators, because each "
                             + "server has both roles; leave one of them out");
         }
@@ -184,8 +178,7 @@ final class QuickstartCommand implements Callable<Integer> {
     }
 
     private CommandException ignored(String option, String requiredAction) {
-        return new CommandException(
-                ExitCode.USAGE,
+        return CommandException.usage(
                 option + " goes with " + requiredAction + ", and does nothing "
                         + (action == null ? "without it" : "for " + action)
                         + "; leave one of the two out");
@@ -244,8 +237,7 @@ final class QuickstartCommand implements Callable<Integer> {
     /** Rejects an option that conflicts with the existing cluster. */
     private void rejectIfConflicting(boolean differs, String existing, String option) {
         if (differs) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "the cluster in " + dir + " " + existing + ", and " + option
                             + " is for a new one; leave it out, or give a new cluster its own --dir");
         }

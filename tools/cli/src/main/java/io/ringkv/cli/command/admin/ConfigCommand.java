@@ -68,8 +68,7 @@ public final class ConfigCommand extends InspectCommand {
             return show(cluster, words);
         }
         if (!action.matches("(?i)reset|set|get|resetstat|rewrite|help")) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "'" + action + "' is none of list, set, reset; see: kv config --help");
         }
         if (!action.equalsIgnoreCase("reset")) {
@@ -79,8 +78,7 @@ public final class ConfigCommand extends InspectCommand {
             return CallCommand.run(options(), cluster, CallCommand.request(command));
         }
         if (words.size() != 1) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "reset takes one name; nothing was changed; write: kv config reset NAME");
         }
         Reply unused = cluster.sendChecked(

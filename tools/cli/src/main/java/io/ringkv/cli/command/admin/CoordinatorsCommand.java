@@ -68,11 +68,13 @@ public final class CoordinatorsCommand extends InspectCommand {
     public int inspect(ClusterClient cluster) {
         String given = coordinator;
         if (action == Action.list && given != null) {
-            throw usage("list takes no coordinator, so '" + given + "' does nothing; leave it out");
+            throw CommandException.usage(
+                    "list takes no coordinator, so '" + given + "' does nothing; leave it out");
         }
         if (action != Action.list && given == null) {
-            throw usage(action + " needs a coordinator, and none is named; write: kv coordinators "
-                    + (action == Action.add ? "add c2=10.0.0.2:5000" : "remove c2"));
+            throw CommandException.usage(
+                    action + " needs a coordinator, and none is named; write: kv coordinators "
+                            + (action == Action.add ? "add c2=10.0.0.2:5000" : "remove c2"));
         }
         if (given != null) {
             warnOfEvenCount(cluster.sendChecked(
@@ -95,16 +97,13 @@ public final class CoordinatorsCommand extends InspectCommand {
         }
     }
 
-    private static CommandException usage(String what) {
-        return new CommandException(ExitCode.USAGE, what);
-    }
-
     private static Request addRequest(String coordinator) {
         Matcher matcher = ID_AND_ADDRESS.matcher(coordinator);
         Address address = matcher.matches() ? Address.orNull(matcher.group(2)) : null;
         if (address == null) {
-            throw usage("'" + coordinator + "' is not a coordinator with its address; write: kv "
-                    + "coordinators add c2=10.0.0.2:5000");
+            throw CommandException.usage(
+                    "'" + coordinator + "' is not a coordinator with its address; write: kv "
+                            + "coordinators add c2=10.0.0.2:5000");
         }
         Request.Builder request = Request.builder(Verb.ADD_COORDINATOR)
                 .argument(matcher.group(1))
@@ -118,7 +117,7 @@ public final class CoordinatorsCommand extends InspectCommand {
 
     private static Request removeRequest(String coordinator) {
         if (!coordinator.matches("[A-Za-z0-9._-]{1,64}")) {
-            throw usage("'" + coordinator
+            throw CommandException.usage("'" + coordinator
                     + "' is not a coordinator's id; kv coordinators list shows " + "the ids");
         }
         return Request.builder(Verb.REMOVE_COORDINATOR).argument(coordinator).build();

@@ -40,8 +40,7 @@ public final class DrainCommand extends InspectCommand {
     public int inspect(ClusterClient cluster) {
         change.validate();
         if (!change.waits() && cancel) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--no-wait does nothing with --cancel, which does not wait; leave one of the"
                             + " two out");
         }

@@ -3,7 +3,6 @@ package io.ringkv.cli.command.admin;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.Streams;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.options.PasswordSource;
 
 import org.jspecify.annotations.Nullable;
@@ -40,8 +39,7 @@ final class NewPassword {
     /** Rejects these options for an action that sets no password. */
     void rejectIfGiven() {
         if (asked || file != null) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     (asked ? PROMPT : FILE) + " is for kv users set NAME; leave it out");
         }
     }
@@ -53,8 +51,7 @@ final class NewPassword {
      */
     List<String> addedTo(List<String> words, CommonOptions options, Consumer<String> warn) {
         if (asked && file != null) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     PROMPT + " and " + FILE + " both give a password; leave one of the two out");
         }
         if (words.stream().anyMatch(word -> word.startsWith(">"))) {
@@ -68,8 +65,7 @@ final class NewPassword {
                 ? prompt(options.streams())
                 : PasswordSource.read(FILE, file, "", options.streams().env());
         if (password.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.USAGE, "the new password is empty; nothing was changed");
+            throw CommandException.usage("the new password is empty; nothing was changed");
         }
         List<String> all = new ArrayList<>(words);
         all.add("resetpass");
@@ -85,8 +81,7 @@ final class NewPassword {
         String first = String.valueOf(console.readPassword("New password: "));
         String second = String.valueOf(console.readPassword("Repeat it: "));
         if (!first.equals(second)) {
-            throw new CommandException(
-                    ExitCode.USAGE, "the two passwords differ; nothing was changed");
+            throw CommandException.usage("the two passwords differ; nothing was changed");
         }
         return first;
     }

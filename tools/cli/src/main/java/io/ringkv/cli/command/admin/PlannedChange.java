@@ -2,7 +2,6 @@ package io.ringkv.cli.command.admin;
 
 import io.ringkv.cli.command.cluster.IfEpoch;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 
 import picocli.CommandLine.Mixin;
@@ -22,8 +21,7 @@ final class PlannedChange {
     /** Rejects --no-wait with --plan, which has nothing to wait for. */
     void validate() {
         if (plan && noWait) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--no-wait does nothing with --plan, which does not wait; leave one of the two"
                             + " out");
         }

@@ -126,8 +126,7 @@ public final class RebalanceCommand extends InspectCommand {
     private void addPlacement(
             Request.Builder request, io.ringkv.protocol.Option option, String value) {
         if (action != Action.plan && action != Action.start) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     option + " goes with plan and start; write kv rebalance start " + option + "="
                             + value);
         }
@@ -136,8 +135,7 @@ public final class RebalanceCommand extends InspectCommand {
 
     private void addWhatIf(Request.Builder request) {
         if (whatIf.isGiven() && action != Action.plan) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--node, --weight and --zone go with plan; to change them, start the node with"
                             + " new values: kv node --weight, kv node --zone");
         }
@@ -154,15 +152,13 @@ public final class RebalanceCommand extends InspectCommand {
         }
         long rate = text.equals("unlimited") ? 0 : Sizes.bytes(text.replaceAll("/s$", ""));
         if (rate < 0) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--throttle=" + text + " is not a size with its unit: up to nine digits and "
                             + "B, KB, MB, GB, KiB, MiB or GiB; write --throttle=50MB/s, or "
                             + "unlimited");
         }
         if (action == Action.pause || action == Action.cancel || action == Action.status) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--throttle goes with plan, start and resume, and does nothing for " + action
                             + "; leave one of the two out");
         }

@@ -130,14 +130,12 @@ public final class RemoveCommand extends InspectCommand {
 
     private void validateLosing() {
         if (losing != null && (!force || change.isPlan())) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--losing goes with --force, and not with --plan, which loses nothing; leave it"
                             + " out");
         }
         if (losing != null && !losing.matches("[0-9]{1,5}")) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--losing '" + losing + "' is not a number of slots; kv remove " + node
                             + " --force --plan says how many may lose writes");
         }

@@ -42,10 +42,8 @@ public final class SetReplicasCommand extends InspectCommand {
     public int inspect(ClusterClient cluster) {
         change.validate();
         if (replicas < 1 || replicas > REPLICAS_MAX) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "'" + replicas + "' is not a number of replicas from 1 to " + REPLICAS_MAX
-                            + ", each on a node of its own; write: kv set-replicas 3");
+            throw CommandException.usage("'" + replicas + "' is not a number of replicas from 1 to "
+                    + REPLICAS_MAX + ", each on a node of its own; write: kv set-replicas 3");
         }
         Request.Builder request = change.addedTo(
                 Request.builder(Verb.SET_REPLICAS).argument(Integer.toString(replicas)));

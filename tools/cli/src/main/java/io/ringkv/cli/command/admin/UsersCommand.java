@@ -96,7 +96,8 @@ public final class UsersCommand extends InspectCommand {
             return ExitCode.OK;
         }
         if (!given.isEmpty()) {
-            throw usage("list takes no user, so '" + given.get(0) + "' does nothing; leave it out");
+            throw CommandException.usage(
+                    "list takes no user, so '" + given.get(0) + "' does nothing; leave it out");
         }
         write(list(cluster.sendChecked(Request.of(Verb.LIST_USERS))));
         return ExitCode.OK;
@@ -112,17 +113,13 @@ public final class UsersCommand extends InspectCommand {
     }
 
     private static CommandException missingUser(String example) {
-        return usage("no user is named; write: kv users " + example);
+        return CommandException.usage("no user is named; write: kv users " + example);
     }
 
     private static Request request(Verb verb, List<String> words) {
         Request.Builder request = Request.builder(verb);
         words.forEach(request::argument);
         return request.build();
-    }
-
-    private static CommandException usage(String what) {
-        return new CommandException(ExitCode.USAGE, what);
     }
 
     private static Report list(Reply reply) {

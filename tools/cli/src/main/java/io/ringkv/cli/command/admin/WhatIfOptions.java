@@ -2,7 +2,6 @@ package io.ringkv.cli.command.admin;
 
 import io.ringkv.cli.command.invocation.Bounds;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
@@ -38,15 +37,13 @@ final class WhatIfOptions {
 
     void addTo(Request.Builder plan) {
         if (node.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.USAGE, "--weight and --zone need a node; add --node=n2");
+            throw CommandException.usage("--weight and --zone need a node; add --node=n2");
         }
         Bounds.node(node);
         Integer newWeight = weight;
         String newZone = zone;
         if (newWeight == null && newZone == null) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--node=" + node + " needs a weight or a zone; add --weight=2 or --zone=b");
         }
         plan.option(io.ringkv.protocol.Option.NODE, node);

@@ -18,7 +18,6 @@ import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.runtime.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
 
@@ -145,10 +144,10 @@ public final class BackupCommand extends InspectCommand {
 
     private void validate() {
         if ("".equals(path)) {
-            throw usage("PATH is empty, which is not a directory; name one");
+            throw CommandException.usage("PATH is empty, which is not a directory; name one");
         }
         if (path == null && at == null && action != Action.list && action != Action.schedule) {
-            throw usage("PATH is missing; write: kv backup " + action + " PATH");
+            throw CommandException.usage("PATH is missing; write: kv backup " + action + " PATH");
         }
         for (OptionSpec given :
                 Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
@@ -158,27 +157,24 @@ public final class BackupCommand extends InspectCommand {
                     .map(Action::name)
                     .toList();
             if (!takers.isEmpty() && !action.takes(name)) {
-                throw usage(name + " applies only to " + String.join(" and ", takers)
-                        + ", not to kv backup " + action + "; leave it out");
+                throw CommandException.usage(
+                        name + " applies only to " + String.join(" and ", takers)
+                                + ", not to kv backup " + action + "; leave it out");
             }
         }
         if (options().namesDatabase() && action != Action.restore) {
-            throw usage(
+            throw CommandException.usage(
                     "--database applies only to restore, because a backup has all databases; leave it out");
         }
         if ("".equals(prefix)) {
-            throw usage("--prefix is empty; leave it out for all keys");
+            throw CommandException.usage("--prefix is empty; leave it out for all keys");
         }
         if (users && !scope().isEverything()) {
-            throw usage(
+            throw CommandException.usage(
                     "--users does not go with --prefix or --database, which restore only keys; leave it out");
         }
         Instant unused = limit();
         var unusedToo = schedule.changes();
-    }
-
-    private static CommandException usage(String what) {
-        return new CommandException(ExitCode.USAGE, what);
     }
 
     private @Nullable Instant limit() {
@@ -200,7 +196,7 @@ public final class BackupCommand extends InspectCommand {
         try {
             destination = path == null ? null : new BackupDestination(path);
         } catch (IllegalArgumentException e) {
-            throw usage(e.getMessage() + "; correct PATH");
+            throw CommandException.usage(e.getMessage() + "; correct PATH");
         }
         write(schedule.apply(cluster, destination));
         return ExitCode.OK;
@@ -230,7 +226,7 @@ public final class BackupCommand extends InspectCommand {
     private static String scheduledAddress(ClusterClient cluster) {
         BackupDestination destination = ScheduleOptions.fetch(cluster).destination();
         if (destination == null) {
-            throw usage(
+            throw CommandException.usage(
                     "PATH is missing, and the cluster has no schedule; name a directory or s3://bucket/prefix");
         }
         return destination.text();
@@ -277,12 +273,8 @@ public final class BackupCommand extends InspectCommand {
         try {
             write(BackupListing.list(storage, this::warn));
         } catch (IOException e) {
-            throw unlistable(storage, e);
+            throw CommandException.unreadable(storage.toString(), e);
         }
-    }
-
-    private static CommandException unlistable(Storage storage, IOException why) {
-        return usage(storage + " cannot be read: " + FileProblem.why(why) + "; check the path");
     }
 
     private static StoredBackup named(Storage.Folder folder) throws IOException {
@@ -304,7 +296,7 @@ public final class BackupCommand extends InspectCommand {
         try {
             users = new BackupListing(storage, this::warn);
         } catch (IOException e) {
-            throw unlistable(storage, e);
+            throw CommandException.unreadable(storage.toString(), e);
         }
         StoredBackup own =
                 cluster == null ? null : users.newest(limit, cluster.view().clusterId());

@@ -119,8 +119,7 @@ final class BackupCreator {
         try {
             return new BackupWriter(storage, name, cluster, parent, previous, warn);
         } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "no backup can be written to " + storage + ": " + FileProblem.why(e)
                             + "; nothing was done. Name another directory, or correct this one");
         }

@@ -44,8 +44,7 @@ final class EpochBump {
                 }
             }
         } catch (KvException e) {
-            throw new CommandException(
-                    ExitCode.of(e), FailureMessage.text(e) + "; no key was written");
+            throw FailureMessage.abort(e, "no key was written");
         }
     }
 

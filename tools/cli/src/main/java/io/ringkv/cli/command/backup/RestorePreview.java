@@ -2,10 +2,8 @@ package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
-import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.cli.command.transfer.content.RequestPipeline;
-import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.keys.CollectionPart;
@@ -85,9 +83,8 @@ final class RestorePreview implements RequestPipeline.ReplyHandler {
     }
 
     @Override
-    public void onFailure(KvException why) {
-        throw new CommandException(
-                ExitCode.of(why), FailureMessage.text(why) + "; no key was restored");
+    public void onFailure(int exitCode, String why) {
+        throw new CommandException(exitCode, why + "; no key was restored");
     }
 
     long selected() {

@@ -1,13 +1,11 @@
 package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.invocation.CommonOptions;
-import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.invocation.TransferProgress;
 import io.ringkv.cli.command.transfer.content.PartRequests;
 import io.ringkv.cli.command.transfer.content.RefusedKeys;
 import io.ringkv.cli.command.transfer.content.RefusedKeys.Write;
 import io.ringkv.cli.command.transfer.content.RequestPipeline;
-import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.model.keys.CollectionPart;
 import io.ringkv.model.keys.PartBuilder;
@@ -111,18 +109,14 @@ final class RestoreWriter implements BackupChain.Entries, RequestPipeline.ReplyH
     @Override
     public void onReply(Reply reply) {
         if (reply.isError()) {
-            fail(ExitCode.of(reply), reply.text());
+            onFailure(ExitCode.of(reply), reply.text());
         } else if (sent.remove().isLast()) {
             progress.show(++written);
         }
     }
 
     @Override
-    public void onFailure(KvException why) {
-        fail(ExitCode.of(why), FailureMessage.text(why));
-    }
-
-    private void fail(int exitCode, String why) {
+    public void onFailure(int exitCode, String why) {
         Write entry = sent.remove();
         String message = "cannot restore " + entry.name() + ": " + why;
         progress.clearLine();

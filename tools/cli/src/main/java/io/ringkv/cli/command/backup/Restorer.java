@@ -2,6 +2,7 @@ package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
+import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.invocation.InterruptHook;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.cli.command.transfer.bulk.BackupSnapshot;
@@ -69,7 +70,7 @@ final class Restorer {
         } catch (IOException e) {
             throw unreadable(e);
         } catch (CommandException e) {
-            throw new CommandException(e.exitCode(), e.getMessage() + "; " + retryHint);
+            throw FailureMessage.abort(e, retryHint);
         }
     }
 

@@ -82,8 +82,7 @@ final class ScheduleOptions {
         BackupSchedule before = fetch(cluster);
         Map<Setting, Object> changes = changes();
         if (destination == null && before.destination() == null && (waits || !changes.isEmpty())) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "backups have no destination yet; nothing was changed. Add a PATH");
         }
         if (destination != null) {

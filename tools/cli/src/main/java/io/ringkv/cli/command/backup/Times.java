@@ -2,7 +2,6 @@ package io.ringkv.cli.command.backup;
 
 import io.ringkv.model.settings.BackupSchedule;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +41,8 @@ final class Times {
         if (period == null
                 || period.toSeconds() < BackupSchedule.INTERVAL_SECONDS_MIN
                 || period.toDays() > 24_000) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    option + "=" + text
-                            + " is not a period from 1m to 24000d; write 15m, 6h or 30d");
+            throw CommandException.usage(option + "=" + text
+                    + " is not a period from 1m to 24000d; write 15m, 6h or 30d");
         }
         return period;
     }
@@ -72,8 +69,7 @@ final class Times {
                     ? local.atZone(ZoneId.systemDefault()).toInstant()
                     : Instant.from(time);
         } catch (DateTimeParseException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     option + "=" + text
                             + " is not a time; write 2026-12-23T14:05:00Z, 10m for ten minutes ago, or now");
         }

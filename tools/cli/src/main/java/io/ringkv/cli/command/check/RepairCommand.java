@@ -48,8 +48,7 @@ public final class RepairCommand extends InspectCommand {
     @Override
     public int inspect(ClusterClient cluster) {
         if (wait && action == Action.status) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--wait goes with start, and does nothing for status; leave one of the two out");
         }
         ClusterScrub scrubs = ClusterScrub.of(cluster);

@@ -60,8 +60,7 @@ public final class ProgressWaiter {
             }
             return progress;
         } catch (KvException | CommandException e) {
-            throw new CommandException(
-                    ExitCode.of(e), FailureMessage.text(e) + "; " + detachMessage);
+            throw FailureMessage.abort(e, detachMessage);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandException(ExitCode.INTERRUPTED, "interrupted; " + detachMessage);

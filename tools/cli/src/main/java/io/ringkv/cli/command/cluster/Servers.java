@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.cluster;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
@@ -46,10 +45,8 @@ public final class Servers {
 
     /** @param ids the ids of the existing nodes */
     static CommandException unknown(String id, List<String> ids) {
-        return new CommandException(
-                ExitCode.USAGE,
-                "there is no node " + id + "; see: kv nodes"
-                        + (ids.isEmpty() ? "" : ", which has " + String.join(", ", ids)));
+        return CommandException.usage("there is no node " + id + "; see: kv nodes"
+                + (ids.isEmpty() ? "" : ", which has " + String.join(", ", ids)));
     }
 
     public static List<Server> nodes(ClusterClient cluster) {

@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.help;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.VerbHelp;
@@ -89,10 +88,8 @@ public final class Help {
         }
         if (verb == null) {
             Verb nearest = Verb.nearest(name);
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "there is no verb '" + name + "'"
-                            + (nearest == null ? "" : "; did you mean " + nearest + "?"));
+            throw CommandException.usage("there is no verb '" + name + "'"
+                    + (nearest == null ? "" : "; did you mean " + nearest + "?"));
         }
         VerbHelp help = verb.help();
         return help.syntax() + "\n  " + help.summary() + "\n"

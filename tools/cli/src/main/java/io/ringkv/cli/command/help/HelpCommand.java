@@ -93,9 +93,7 @@ public final class HelpCommand implements Callable<Integer> {
                                 .map(Verb::name))
                 .flatMap(stream -> stream)
                 .toList();
-        return new CommandException(
-                ExitCode.USAGE,
-                "there is no command or verb '" + topic + "'"
-                        + UsageProblem.suggestion(topic, names) + " (kv help lists them all)");
+        return CommandException.usage("there is no command or verb '" + topic + "'"
+                + UsageProblem.suggestion(topic, names) + " (kv help lists them all)");
     }
 }

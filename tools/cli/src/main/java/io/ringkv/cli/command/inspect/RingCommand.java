@@ -59,8 +59,7 @@ public final class RingCommand extends InspectCommand {
             return simulate(nodes, replicas == null ? RingSettings.DEFAULT.replicas() : replicas);
         }
         if (replicas != null) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--replicas goes with --simulate; kv ring without it shows the cluster's "
                             + "own replica count");
         }

@@ -8,7 +8,6 @@ import io.ringkv.cli.command.invocation.Bounds;
 import io.ringkv.cli.command.output.Output;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.Report;
-import io.ringkv.client.core.Durations;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 
@@ -63,14 +62,7 @@ public final class TopCommand extends InspectCommand {
 
     @Override
     public int inspect(ClusterClient cluster) {
-        long pauseNanos = Durations.nanos(interval);
-        if (pauseNanos == 0) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "--interval=" + interval
-                            + " is not a duration with its unit, from 1ms to "
-                            + Durations.LARGEST + "; write --interval=1s");
-        }
+        long pauseNanos = Bounds.duration("--interval", interval, "1s").toNanos();
         boolean live = options().context().stdoutIsTerminal() && format() == OutputFormat.table;
         int updateCount = updateCount(live);
         List<Servers.Server> nodes = Servers.nodes(cluster);

@@ -5,11 +5,9 @@ import io.ringkv.cli.command.output.TerminalEscaper;
 import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
-import io.ringkv.client.core.Durations;
 import io.ringkv.hashing.Slots;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ConnectionOptions;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Address;
@@ -97,9 +95,7 @@ public abstract class CommonOptions {
 
     /** Writes a message to stderr. It may quote files and replies, so control characters are escaped. */
     public final void printMessage(String text) {
-        streams.err()
-                .print("kv: " + context.errorPrefix().get() + TerminalEscaper.escape(text) + "\n");
-        streams.err().flush();
+        streams.printMessage(context.errorPrefix().get() + TerminalEscaper.escape(text));
     }
 
     /**
@@ -118,17 +114,9 @@ public abstract class CommonOptions {
     }
 
     public final Duration requestTimeout() {
-        if (timeout == null) {
-            return RingKvClient.DEFAULT_TIMEOUT;
-        }
-        long nanos = Durations.nanos(timeout);
-        if (nanos <= 0) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "--timeout=" + timeout + " is not a duration with its unit, from 1ms to "
-                            + Durations.LARGEST + "; write --timeout=5s");
-        }
-        return Duration.ofNanos(nanos);
+        return timeout == null
+                ? RingKvClient.DEFAULT_TIMEOUT
+                : Bounds.duration("--timeout", timeout, "5s");
     }
 
     public final boolean namesDatabase() {
@@ -142,8 +130,7 @@ public abstract class CommonOptions {
             return 0;
         }
         if (!given.matches("[0-9]{1,2}") || Integer.parseInt(given) >= Slots.DATABASES) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     DATABASE + "=" + given + " is not a database number from 0 to "
                             + (Slots.DATABASES - 1) + "; write " + DATABASE + "=1");
         }

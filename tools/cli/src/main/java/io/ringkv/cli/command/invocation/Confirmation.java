@@ -22,8 +22,7 @@ public final class Confirmation {
      */
     public void require(boolean yes, String effect, String declinedMessage) {
         if (!yes && !prompter.isInteractive()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     effect + "; there is no terminal to ask on, so confirm with --yes");
         }
         if (!yes) {
@@ -52,8 +51,7 @@ public final class Confirmation {
             String declinedMessage) {
         String typed = optionValue;
         if (typed == null && !prompter.isInteractive()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     effect + "; there is no terminal to ask on, so confirm with " + option + " "
                             + expected);
         }

@@ -1,6 +1,8 @@
 package io.ringkv.cli.command.invocation;
 
 import io.ringkv.client.CannotConnectException;
+import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 
 /** Turns a failure into a message for users: what happened, why, and what to do next. */
 public final class FailureMessage {
@@ -16,6 +18,11 @@ public final class FailureMessage {
         return failure instanceof CannotConnectException && !hasHint
                 ? text + OTHER_SERVER_HINT
                 : text;
+    }
+
+    /** Returns the exception that ends a command after a failure, and says what state that leaves. */
+    public static CommandException abort(Throwable failure, String outcome) {
+        return new CommandException(ExitCode.of(failure), text(failure) + "; " + outcome);
     }
 
     /** Returns the message for a failure that the command continued after. */

@@ -44,6 +44,12 @@ public record Streams(
         }
     }
 
+    /** Writes a line to stderr, after the program's name. */
+    public void printMessage(String text) {
+        err.print("kv: " + text + "\n");
+        err.flush();
+    }
+
     public static Streams ofProcess() {
         return new Streams(
                 input(),

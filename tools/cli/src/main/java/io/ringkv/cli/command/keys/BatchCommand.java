@@ -75,8 +75,7 @@ public final class BatchCommand implements Callable<Integer> {
                 "BATCH" + (each ? " --each" : "") + " --count=" + requests.size());
         for (String request : requests) {
             if (request.isBlank() || request.indexOf('\n') >= 0) {
-                throw new CommandException(
-                        ExitCode.USAGE,
+                throw CommandException.usage(
                         "each REQUEST is one line, such as 'PUT {user:1}name alice'");
             }
             lines.append('\n').append(request);
@@ -91,11 +90,9 @@ public final class BatchCommand implements Callable<Integer> {
         String at = error == null || error.field("at") == null
                 ? ""
                 : "request " + error.field("at") + ": ";
-        throw new CommandException(
-                ExitCode.USAGE,
-                at
-                        + (error == null
-                                ? "a request announces a block; write its value in the line"
-                                : error.text()));
+        throw CommandException.usage(at
+                + (error == null
+                        ? "a request announces a block; write its value in the line"
+                        : error.text()));
     }
 }

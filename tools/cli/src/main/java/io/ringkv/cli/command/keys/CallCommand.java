@@ -92,7 +92,7 @@ public final class CallCommand implements Callable<Integer> {
         try {
             return ClientCall.request(words);
         } catch (IllegalArgumentException e) {
-            throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+            throw CommandException.usage(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -2,7 +2,6 @@ package io.ringkv.cli.command.keys;
 
 import io.ringkv.model.value.DecimalNumber;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
@@ -45,8 +44,7 @@ public final class IncrCommand extends DataCommand {
     private static void refuseMalformed(String given) {
         byte[] number = given.getBytes(StandardCharsets.UTF_8);
         if (!DecimalNumber.isNumber(number) || DecimalNumber.sum(ZERO, number) == null) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--by=" + given + " is not a number, or too large; write --by=5 or --by=1.5");
         }
     }

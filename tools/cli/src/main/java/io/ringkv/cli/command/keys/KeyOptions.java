@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.keys;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -60,8 +59,7 @@ final class KeyOptions {
     }
 
     private static CommandException invalidValue(Option option, String value, String expectation) {
-        return new CommandException(
-                ExitCode.USAGE,
+        return CommandException.usage(
                 option + "=" + value + " is not valid: " + option + " " + expectation);
     }
 }

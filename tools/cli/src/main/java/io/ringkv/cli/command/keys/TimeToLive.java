@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.keys;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 
@@ -20,10 +19,8 @@ final class TimeToLive {
      */
     static void set(Request.Builder request, String time, String given, String advice) {
         if (!Option.TTL.kind().accepts(time) || time.matches("0+[a-z]+")) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    given + " is not a duration with its unit, from 1ms to " + LARGEST + "; "
-                            + advice);
+            throw CommandException.usage(given + " is not a duration with its unit, from 1ms to "
+                    + LARGEST + "; " + advice);
         }
         request.option(Option.TTL, time);
     }

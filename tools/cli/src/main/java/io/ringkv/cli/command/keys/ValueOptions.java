@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.keys;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.text.TextLines;
@@ -67,17 +66,14 @@ public final class ValueOptions {
                     ? HexFormat.of().parseHex(text)
                     : Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    (encoding.hex
-                                    ? "the value is not hexadecimal: --hex takes pairs of the "
-                                            + "digits 0-9 and a-f, such as 00ff"
-                                    : "the value is not Base64: --b64 takes A-Z a-z 0-9 + / "
-                                            + "with = at the end, such as aGVsbG8=")
-                            + "; nothing was written");
+            throw CommandException.usage((encoding.hex
+                            ? "the value is not hexadecimal: --hex takes pairs of the "
+                                    + "digits 0-9 and a-f, such as 00ff"
+                            : "the value is not Base64: --b64 takes A-Z a-z 0-9 + / "
+                                    + "with = at the end, such as aGVsbG8=")
+                    + "; nothing was written");
         } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "the value is not text, which " + (encoding.hex ? "--hex" : "--b64")
                             + " needs: " + FileProblem.why(e) + "; nothing was written");
         }
@@ -93,8 +89,7 @@ public final class ValueOptions {
                 return readLimited(stdin);
             }
             if (source.equals("@")) {
-                throw new CommandException(
-                        ExitCode.USAGE,
+                throw CommandException.usage(
                         "@ needs the name of a file; nothing was written. Write @FILE; to store "
                                 + "a bare @, pipe it into kv " + name() + " KEY -, or use "
                                 + protocolVerbHint());
@@ -150,16 +145,14 @@ public final class ValueOptions {
     }
 
     private static CommandException tooLarge() {
-        return new CommandException(
-                ExitCode.USAGE,
+        return CommandException.usage(
                 "the value is larger than " + Limits.VALUE_BYTES_CEILING + " bytes, the limit "
                         + "of every server; nothing was written. Divide it among several keys");
     }
 
     private CommandException unreadable(String source, String why) {
         boolean stdin = source.equals("-");
-        return new CommandException(
-                ExitCode.USAGE,
+        return CommandException.usage(
                 "cannot read the value from " + (stdin ? "standard input" : source.substring(1))
                         + ": " + why + "; nothing was written. "
                         + (stdin

@@ -2,7 +2,6 @@ package io.ringkv.cli.command.line;
 
 import io.ringkv.cli.shell.QuotedWords;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.codec.TypedWords.TypedWord;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,7 +40,7 @@ final class KvLine {
             read.readAll();
             return List.copyOf(read.arguments);
         } catch (IllegalArgumentException e) {
-            throw usageError(e.getMessage() + UPPER_CASE_HINT);
+            throw CommandException.usage(e.getMessage() + UPPER_CASE_HINT);
         }
     }
 
@@ -71,13 +70,15 @@ final class KvLine {
     /** Rejects words that a system shell would interpret as a redirection or a pipe. */
     private void refuseRedirection(String word, int from) {
         if (word.startsWith(">") || word.startsWith("<")) {
-            throw usageError("'" + word + "' does not redirect output here. In the shell write "
-                    + "LINE | cat > FILE; put a key that begins like this into double quotes");
+            throw CommandException.usage(
+                    "'" + word + "' does not redirect output here. In the shell write "
+                            + "LINE | cat > FILE; put a key that begins like this into double quotes");
         }
         if (word.contains("|") && (from > 0 && words.hasNext() || word.equals("|"))) {
-            throw usageError("'" + word + "' contains |, which is a pipe only in the shell and "
-                    + "between spaces. Write LINE | PROGRAM there; put a key that contains | into "
-                    + "double quotes");
+            throw CommandException.usage(
+                    "'" + word + "' contains |, which is a pipe only in the shell and "
+                            + "between spaces. Write LINE | PROGRAM there; put a key that contains | into "
+                            + "double quotes");
         }
     }
 
@@ -138,7 +139,8 @@ final class KvLine {
     /** Returns a value of several words: the rest of the line as it was typed. An ambiguous line is rejected. */
     private String text(TypedWord first, int from) {
         if (first.quoted() || first.text().startsWith("@")) {
-            throw usageError("'" + first.text() + "' begins a value of several words, and could be "
+            throw CommandException.usage("'" + first.text()
+                    + "' begins a value of several words, and could be "
                     + (first.text().startsWith("@") && !first.quoted()
                             ? "a file"
                             : "a whole value in quotes")
@@ -147,7 +149,8 @@ final class KvLine {
         while (words.hasNext()) {
             TypedWord word = words.nextBare();
             if (word.startsWithDashes() && !optionsEnded) {
-                throw usageError("'" + word.text() + "' is part of a value of several words, and "
+                throw CommandException.usage("'" + word.text()
+                        + "' is part of a value of several words, and "
                         + "could be an option; nothing was written. Put options before the key, "
                         + "and -- before a value that contains such a word" + UPPER_CASE_HINT);
             }
@@ -163,9 +166,5 @@ final class KvLine {
     private boolean takesArgument(TypedWord word) {
         OptionSpec option = command.findOption(word.text());
         return option != null && option.arity().min() > 0;
-    }
-
-    private static CommandException usageError(String text) {
-        return new CommandException(ExitCode.USAGE, text);
     }
 }

@@ -158,10 +158,8 @@ final class LineCommands {
             return code;
         }
         if (executor.isInTransaction() && (commands.acceptsDatabase(name) || isDataCommand(name))) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "this " + name
-                            + " would run outside the transaction; nothing was applied. Run it after EXEC");
+            throw CommandException.usage("this " + name
+                    + " would run outside the transaction; nothing was applied. Run it after EXEC");
         }
         inheritedOptions(name).stream()
                 .filter(option -> lineArguments.stream()

@@ -38,7 +38,7 @@ final class LineExecutor {
     private static final String NO_BREAK_SPACE = "\u00C2\u00A0";
 
     private final ClusterClient cluster;
-    private final PrintStream err;
+    private final Streams streams;
     private final OutputFormat format;
     private final Prompter prompter;
     private final Supplier<String> errorPrefix;
@@ -78,7 +78,7 @@ final class LineExecutor {
         this.out = streams.out();
         this.toTerminal = streams.stdoutIsTerminal();
         this.writer = new ReplyWriter(out, toTerminal);
-        this.err = streams.err();
+        this.streams = streams;
     }
 
     /** Resets the state for a line typed in the shell. Earlier lines do not affect its exit code. */
@@ -244,8 +244,7 @@ final class LineExecutor {
                 request,
                 reply.withTag(request.tag()),
                 formatFor(reply.status() == Status.VALUE || request.verb() == Verb.CALL));
-        exitCode = exitCode == 0 ? code : exitCode;
-        return code;
+        return recordExitCode(code);
     }
 
     /** A program that the shell pipes a value to gets only its bytes. */
@@ -282,15 +281,13 @@ final class LineExecutor {
 
     int fail(int code, String text) {
         redis.failTransaction();
-        exitCode = exitCode == 0 ? code : exitCode;
         printError(text);
-        return code;
+        return recordExitCode(code);
     }
 
     /** Prints a message to stderr, with the prefix that identifies the line. */
     void printError(String text) {
         out.flush();
-        err.print("kv: " + errorPrefix.get() + text + "\n");
-        err.flush();
+        streams.printMessage(errorPrefix.get() + text);
     }
 }

@@ -4,7 +4,6 @@ import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +39,7 @@ public final class LineOptions {
 
     public void validate() {
         if (line != null && line.isBlank()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     LINE + " is empty, so there is nothing to send; write " + LINE + "='PUT k v'");
         }
     }

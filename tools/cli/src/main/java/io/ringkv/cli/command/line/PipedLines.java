@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.line;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.text.TextInput;
 
@@ -29,10 +28,8 @@ final class PipedLines {
                 runner.printError("the lines after it were not run: " + runner.abortReason());
             }
         } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "cannot read lines from standard input: " + FileProblem.why(e)
-                            + "; pipe them into kv, or give one with --command");
+            throw CommandException.usage("cannot read lines from standard input: "
+                    + FileProblem.why(e) + "; pipe them into kv, or give one with --command");
         }
         finish();
         return runner.exitCode();

@@ -9,7 +9,6 @@ import io.ringkv.cli.command.keys.CallCommand;
 import io.ringkv.cli.command.keys.MessageFeed;
 import io.ringkv.model.access.Login;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -60,7 +59,7 @@ final class RedisLines {
             return checks.commandFor(
                     verb, session == null ? null : session.transaction(), cluster.database());
         } catch (RespException e) {
-            throw rejected(e.error());
+            throw CommandException.usage(e.error());
         }
     }
 
@@ -79,7 +78,7 @@ final class RedisLines {
             String name = new String(words.get(0), StandardCharsets.UTF_8);
             return MessageFeed.subscribes(name) && !isInTransaction() ? words : null;
         } catch (RespException e) {
-            throw rejected(e.error());
+            throw CommandException.usage(e.error());
         }
     }
 
@@ -92,7 +91,7 @@ final class RedisLines {
                     || command != null && command.group() == CommandGroup.TRANSACTIONS
                     || command != null && command.name().equals("select");
             if (isLocal && line.has(Option.DB)) {
-                throw rejected("this line takes no --db; SELECT the database first");
+                throw CommandException.usage("this line takes no --db; SELECT the database first");
             }
             checks.checkCommand(
                     command,
@@ -105,14 +104,15 @@ final class RedisLines {
                     && command.keySpecs().isEmpty()
                     && !new Args(command, words).canJoinBatch()
                     && command.group() != CommandGroup.TRANSACTIONS) {
-                throw rejected(command + " names no key, so kv cannot queue it in a transaction");
+                throw CommandException.usage(
+                        command + " names no key, so kv cannot queue it in a transaction");
             }
             return CallReplies.withStatus(
                     isLocal
                             ? runInSession(line, words, reply -> {})
                             : cluster.send(CallCommand.request(words).withOptionsOf(line)));
         } catch (RespException e) {
-            throw rejected(e.error());
+            throw CommandException.usage(e.error());
         }
     }
 
@@ -121,10 +121,6 @@ final class RedisLines {
         if (session != null) {
             session.transaction().markFailed();
         }
-    }
-
-    private static CommandException rejected(String message) {
-        return new CommandException(ExitCode.USAGE, message);
     }
 
     private Reply runInSession(Request line, List<byte[]> words, Consumer<Reply> onNodeReply) {

@@ -165,10 +165,10 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
         String program = piped.program();
         try (LineOutput output = program == null
                 ? terminal.output(isLive(line))
-                : LineOutput.toProgram(program, this::printError)) {
+                : LineOutput.toProgram(program, streams::printMessage)) {
             return answer(piped.command(), output.stream(), program != null);
         } catch (IOException e) {
-            printError(String.valueOf(e.getMessage()));
+            streams.printMessage(String.valueOf(e.getMessage()));
             return Shell.State.READY;
         }
     }
@@ -180,7 +180,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
                 + " lines were pasted, and each would run by itself; for a value of several "
                 + "lines use a file: put KEY @FILE. Run each? [y/N] ");
         if (answer == null || !(answer.startsWith("y") || answer.startsWith("Y"))) {
-            printError("nothing was run");
+            streams.printMessage("nothing was run");
             return Shell.State.READY;
         }
         Shell.State state = Shell.State.READY;
@@ -231,7 +231,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
             updateNodes(view);
             out.print("epoch " + view.epoch() + ", " + view.members().size() + " nodes\n");
         } catch (KvException | CommandException e) {
-            printError(FailureMessage.text(e));
+            streams.printMessage(FailureMessage.text(e));
         }
     }
 
@@ -240,11 +240,6 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
                 .map(member -> new Address(member.host(), member.port()))
                 .toList();
         vocabulary.nodes(view.members().stream().map(Member::id).toList());
-    }
-
-    private void printError(String text) {
-        streams.err().print("kv: " + text + "\n");
-        streams.err().flush();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.storage;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,7 @@ record AwsEnvironment(Map<String, String> variables) {
         if (endpoint != null
                 && !endpoint.matches(
                         "https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:[0-9]{1,5})?(/[\\w./-]*)?")) {
-            throw usage(
+            throw CommandException.usage(
                     "AWS_ENDPOINT_URL is not an address without credentials; write https://HOST:PORT");
         }
         return endpoint == null ? null : URI.create(endpoint);
@@ -85,13 +84,9 @@ record AwsEnvironment(Map<String, String> variables) {
             trust.init(authorities);
             return trust;
         } catch (IOException | GeneralSecurityException e) {
-            throw usage("AWS_CA_BUNDLE=" + bundle
+            throw CommandException.usage("AWS_CA_BUNDLE=" + bundle
                     + " is not a readable PEM file of certificates; correct it");
         }
-    }
-
-    static CommandException usage(String text) {
-        return new CommandException(ExitCode.USAGE, text);
     }
 
     /** The variables hold secrets. */

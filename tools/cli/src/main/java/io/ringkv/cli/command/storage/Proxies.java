@@ -1,5 +1,7 @@
 package io.ringkv.cli.command.storage;
 
+import io.ringkv.options.CommandException;
+
 import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
 
 import java.math.BigInteger;
@@ -50,7 +52,7 @@ final class Proxies {
         } catch (IllegalArgumentException e) {
             // Its message quotes the address, which may have a password.
         }
-        throw AwsEnvironment.usage(
+        throw CommandException.usage(
                 "HTTPS_PROXY or HTTP_PROXY is not the address of a proxy without TLS; write http://HOST:PORT");
     }
 

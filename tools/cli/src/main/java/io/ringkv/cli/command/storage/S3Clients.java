@@ -1,5 +1,7 @@
 package io.ringkv.cli.command.storage;
 
+import io.ringkv.options.CommandException;
+
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -61,7 +63,7 @@ final class S3Clients {
     private static boolean usesPathStyle(AwsEnvironment environment, boolean isCompatibleStore) {
         String style = environment.variable(ADDRESSING_STYLE);
         if (style != null && !style.matches("path|virtual")) {
-            throw AwsEnvironment.usage(ADDRESSING_STYLE + " must be path or virtual");
+            throw CommandException.usage(ADDRESSING_STYLE + " must be path or virtual");
         }
         return style == null ? isCompatibleStore : style.equals("path");
     }

@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.storage;
 
-import static io.ringkv.cli.command.storage.AwsEnvironment.usage;
+import io.ringkv.options.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +66,7 @@ final class S3Credentials {
 
     private AwsCredentialsProvider webIdentity(String role, String tokenFile) {
         if (!Files.isReadable(Path.of(tokenFile))) {
-            throw usage("the web identity token " + tokenFile
+            throw CommandException.usage("the web identity token " + tokenFile
                     + " cannot be read; check the service account and the file's permissions");
         }
         return StsWebIdentityTokenFileCredentialsProvider.builder()
@@ -107,7 +107,7 @@ final class S3Credentials {
         if (own != null) {
             return own;
         }
-        throw usage(
+        throw CommandException.usage(
                 profile.keySet().stream().anyMatch(key -> key.matches("sso_.*|credential_.*"))
                         ? "the profile " + name
                                 + " gets its credentials from SSO or another program; run this first:"
@@ -151,7 +151,8 @@ final class S3Credentials {
                     .orElse(Map.of());
         } catch (IllegalArgumentException | UncheckedIOException e) {
             // The message may quote a secret.
-            throw usage(path + " is not a file of AWS credentials or profiles; correct it");
+            throw CommandException.usage(
+                    path + " is not a file of AWS credentials or profiles; correct it");
         }
     }
 
@@ -162,7 +163,7 @@ final class S3Credentials {
         }
         // The HTTP client would quote the header in its error.
         if (!(id + Objects.requireNonNullElse(token, "")).matches("\\p{Graph}*")) {
-            throw usage(
+            throw CommandException.usage(
                     "the access key or the session token has a line break or another invalid character; correct it");
         }
         return StaticCredentialsProvider.create(

@@ -43,16 +43,14 @@ final class S3Storage implements Storage {
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches()) {
             // The address is not quoted, because it may have a password.
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "the address is not s3://bucket/prefix; give the credentials and the endpoint as AWS_ variables");
         }
         bucket = parts.group(1);
         prefix = (parts.group(2) + "/").substring(1);
         // Some stores resolve these in an object's name, but not in a listing.
         if (("/" + prefix).matches("(?s).*/\\.\\.?/.*")) {
-            throw new CommandException(
-                    ExitCode.USAGE, "a prefix cannot have \".\" or \"..\"; leave that out");
+            throw CommandException.usage("a prefix cannot have \".\" or \"..\"; leave that out");
         }
         client = S3Clients.of(environment);
     }

@@ -2,7 +2,6 @@ package io.ringkv.cli.command.storage;
 
 import io.ringkv.model.settings.BackupDestination;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,10 +44,8 @@ public interface Storage extends AutoCloseable {
             return new S3Storage(address, environment);
         }
         if (address.matches("(?s)[A-Za-z][A-Za-z0-9+]+://.*")) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    address.substring(0, address.indexOf(':'))
-                            + ":// is not supported; name a directory, or s3://bucket/prefix");
+            throw CommandException.usage(address.substring(0, address.indexOf(':'))
+                    + ":// is not supported; name a directory, or s3://bucket/prefix");
         }
         return new DirectoryStorage(Path.of(address));
     }
@@ -61,8 +58,7 @@ public interface Storage extends AutoCloseable {
         String trimmed = address.replaceFirst("/+$", "");
         int slash = trimmed.lastIndexOf('/');
         if (slash <= address.indexOf("://") + 2) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "the address names no backup; add its name, which kv backup list shows, or --at");
         }
         return new Folder(

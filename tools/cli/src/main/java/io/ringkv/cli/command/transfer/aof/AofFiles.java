@@ -2,7 +2,6 @@ package io.ringkv.cli.command.transfer.aof;
 
 import io.ringkv.cli.command.transfer.content.RespFile;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,12 +44,10 @@ public final class AofFiles {
                             && !String.valueOf(file.getFileName()).startsWith("temp-"))
                     .toList();
             if (manifests.size() != 1) {
-                throw new CommandException(
-                        ExitCode.USAGE,
-                        directory
-                                + (manifests.isEmpty()
-                                        ? " is a directory without a manifest; name a file, or Redis' appendonlydir"
-                                        : " has the manifests of several servers; name one of them"));
+                throw CommandException.usage(directory
+                        + (manifests.isEmpty()
+                                ? " is a directory without a manifest; name a file, or Redis' appendonlydir"
+                                : " has the manifests of several servers; name one of them"));
             }
             return manifests.get(0);
         }

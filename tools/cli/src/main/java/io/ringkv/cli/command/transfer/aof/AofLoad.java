@@ -79,13 +79,13 @@ public final class AofLoad {
         try {
             files = AofFiles.of(given).stream().map(AofReader::new).toList();
         } catch (IOException e) {
-            throw withOutcome(unreadable(given, e), NOTHING);
+            throw FailureMessage.abort(unreadable(given, e), NOTHING);
         }
         try {
             check(files);
             checkTarget(files.get(0).file().equals(given) && !files.get(0).hasSnapshot());
         } catch (CommandException e) {
-            throw withOutcome(e, NOTHING);
+            throw FailureMessage.abort(e, NOTHING);
         }
         TransferProgress progress = new TransferProgress(options, "loaded", UNIT);
         LeftOut leftOut = new LeftOut(progress::print, redisOptions.partial(), true);
@@ -94,7 +94,7 @@ public final class AofLoad {
             Objects.requireNonNull(interruption);
             replay(files, leftOut, progress);
         } catch (CommandException | KvException e) {
-            throw withOutcome(e, INCOMPLETE);
+            throw FailureMessage.abort(e, INCOMPLETE);
         }
         leftOut.finish("all others are loaded");
     }
@@ -133,8 +133,7 @@ public final class AofLoad {
     /** @param isOnlyCommands whether it is one file without a snapshot, which may go into any database */
     private void checkTarget(boolean isOnlyCommands) {
         if (!isOnlyCommands && options.database() != 0) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "the log names the database of each key; leave out " + CommonOptions.DATABASE);
         }
         if (!ownership.keys() && !redisOptions.amongOthers()) {
@@ -209,10 +208,5 @@ public final class AofLoad {
     private static CommandException unreadable(Path file, IOException why) {
         return new CommandException(
                 ExitCode.REJECTED, file + " cannot be read: " + FileProblem.why(why));
-    }
-
-    private static CommandException withOutcome(RuntimeException failure, String outcome) {
-        return new CommandException(
-                ExitCode.of(failure), FailureMessage.text(failure) + "; " + outcome);
     }
 }

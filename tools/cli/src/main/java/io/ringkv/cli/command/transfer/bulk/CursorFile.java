@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.runtime.process.AtomicFile;
 import io.ringkv.runtime.process.FileProblem;
 
@@ -45,9 +44,7 @@ final class CursorFile {
     }
 
     private CommandException ioError(String how, IOException cause) {
-        return new CommandException(
-                ExitCode.USAGE,
-                "--cursor-file=" + file + " cannot be " + how + ": " + FileProblem.why(cause)
-                        + "; check the path");
+        return CommandException.usage("--cursor-file=" + file + " cannot be " + how + ": "
+                + FileProblem.why(cause) + "; check the path");
     }
 }

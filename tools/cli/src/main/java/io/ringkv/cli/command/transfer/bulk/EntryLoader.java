@@ -1,9 +1,7 @@
 package io.ringkv.cli.command.transfer.bulk;
 
-import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.transfer.content.RefusedKeys;
 import io.ringkv.cli.command.transfer.content.RequestPipeline;
-import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.model.keys.CollectionPart;
 import io.ringkv.options.CommandException;
@@ -74,8 +72,7 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
     private void skipEntry(long skip) {
         progress.entryDone(false, open.isEmpty());
         if (progress.done() == skip && !open.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--skip " + skip + " ends within the collection " + open.first()
                             + ", which can only be written whole; nothing was written. Use --skip "
                             + progress.resumable());
@@ -108,7 +105,7 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
     @Override
     public void onReply(Reply reply) {
         if (reply.isError()) {
-            fail(ExitCode.of(reply), reply.text());
+            onFailure(ExitCode.of(reply), reply.text());
             return;
         }
         Sent entry = sent.remove();
@@ -117,13 +114,9 @@ final class EntryLoader implements RequestPipeline.ReplyHandler {
     }
 
     @Override
-    public void onFailure(KvException why) {
-        fail(ExitCode.of(why), FailureMessage.text(why));
-    }
-
-    private void fail(int exitCode, String error) {
+    public void onFailure(int exitCode, String why) {
         Sent entry = sent.remove();
-        progress.refused(progress.done() + 1, exitCode, entry.write.name() + ": " + error);
+        progress.refused(progress.done() + 1, exitCode, entry.write.name() + ": " + why);
         refused.refused(entry.write);
         progress.entryDone(false, entry.isResumable);
     }

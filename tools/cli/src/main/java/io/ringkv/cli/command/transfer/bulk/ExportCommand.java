@@ -80,13 +80,11 @@ public final class ExportCommand extends InspectCommand {
     @Override
     public int inspect(ClusterClient cluster) {
         if (fileFormat != FileFormat.rdb && target != null) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--target applies only to an RDB file; add --format=rdb, or leave it out");
         }
         if (fileFormat == FileFormat.aof) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--format=aof can only be loaded; write --format=rdb for a file that Redis starts with");
         }
         RdbTarget rdbTarget = rdbTarget();
@@ -106,11 +104,9 @@ public final class ExportCommand extends InspectCommand {
     private RdbTarget rdbTarget() {
         RdbTarget parsed = target == null ? RdbTarget.DEFAULT : RdbTarget.parse(target);
         if (parsed == null) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "--target=" + target
-                            + " is not redis, redis-stack, valkey or valkey-bundle with a"
-                            + " version from 7.0 on; write it like --target=valkey-9.1");
+            throw CommandException.usage("--target=" + target
+                    + " is not redis, redis-stack, valkey or valkey-bundle with a"
+                    + " version from 7.0 on; write it like --target=valkey-9.1");
         }
         return parsed;
     }
@@ -271,7 +267,7 @@ public final class ExportCommand extends InspectCommand {
             RdbTarget rdbTarget,
             TransferProgress transfer) {
         if (options().context().stdoutIsTerminal()) {
-            throw new CommandException(ExitCode.USAGE, "an RDB file is binary; add > dump.rdb");
+            throw CommandException.usage("an RDB file is binary; add > dump.rdb");
         }
         RdbExport file = new RdbExport(
                 options().streams().out(),

@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +38,7 @@ public enum FileFormat {
         if (format != null) {
             return format;
         }
-        throw new CommandException(
-                ExitCode.USAGE,
+        throw CommandException.usage(
                 switch (extension) {
                     case ".gz" -> compressed("zcat", file, dot);
                     case ".zst" -> compressed("zstdcat", file, dot);

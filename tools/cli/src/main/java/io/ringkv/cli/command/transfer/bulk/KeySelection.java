@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.transfer.bulk;
 
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -70,8 +69,7 @@ final class KeySelection {
 
     static void refuseEmpty(String what, @Nullable String given) {
         if (given != null && given.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.USAGE, what + " is empty; leave it out for all keys");
+            throw CommandException.usage(what + " is empty; leave it out for all keys");
         }
     }
 
@@ -84,8 +82,7 @@ final class KeySelection {
         Request.Builder scan = Request.builder(Verb.SCAN).option(Option.PACKED);
         if (from != null || to != null) {
             if (prefix != null) {
-                throw new CommandException(
-                        ExitCode.USAGE,
+                throw CommandException.usage(
                         "a PREFIX cannot be combined with --from or --to; leave one of the two out");
             }
             scan.option(Option.RANGE)
@@ -96,8 +93,7 @@ final class KeySelection {
         }
         if (type != null) {
             if (ValueType.named(type) == null) {
-                throw new CommandException(
-                        ExitCode.USAGE,
+                throw CommandException.usage(
                         "--type=" + type
                                 + " is none of string, hash, list, set, zset, stream, json, bloom; leave it out for all keys");
             }

@@ -12,7 +12,6 @@ import io.ringkv.cli.command.transfer.redis.RedisOptions;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
-import io.ringkv.runtime.process.FileProblem;
 
 import org.jspecify.annotations.Nullable;
 
@@ -107,11 +106,9 @@ public final class LoadCommand implements Callable<Integer> {
         FileFormat format = format();
         List<String> ignoredFields = checkOptions(format);
         if (givenFormat == null && AofFiles.isPart(file)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    file
-                            + " is only a part of an append-only log; name its directory to load all of it, or add --format="
-                            + format);
+            throw CommandException.usage(file
+                    + " is only a part of an append-only log; name its directory to load all of it, or add --format="
+                    + format);
         }
         LoadProgress progress = new LoadProgress(options(), isFromRedis(format), skip);
         try (InputStream in = new BufferedInputStream(input());
@@ -138,32 +135,26 @@ public final class LoadCommand implements Callable<Integer> {
     /** Returns the fields to ignore. */
     private List<String> checkOptions(FileFormat format) {
         if (skip > 0 && isFromRedis(format)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     format == FileFormat.rdb
                             ? "an RDB file is always loaded whole; leave out --skip"
                             : "--skip counts keys, and a file of Redis commands has none to count; leave it out");
         }
         if (redis.partial() && !isFromRedis(format)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--partial applies only to copying a Redis or its files; add --from-redis HOST:PORT, or leave it out");
         }
         if (redis.amongOthers() && format != FileFormat.aof) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--among-others applies only to copying a Redis or its append-only file; add --from-redis HOST:PORT, or leave it out");
         }
         if (ignored != null && (isFromRedis(format) || format == FileFormat.lines)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    EntryFields.IGNORE + " applies only to jsonl and csv, and " + format
-                            + " has no fields; leave it out");
+            throw CommandException.usage(EntryFields.IGNORE + " applies only to jsonl and csv, and "
+                    + format + " has no fields; leave it out");
         }
         List<String> ignoredFields = ignored == null ? List.of() : List.of(ignored.split(",", -1));
         if (ignoredFields.contains("")) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     EntryFields.IGNORE + " has an empty name; separate the names by commas, as in "
                             + EntryFields.IGNORE + "=ttl,db");
         }
@@ -219,10 +210,8 @@ public final class LoadCommand implements Callable<Integer> {
             }
         }
         if (progress.done() < skip) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "there are only " + progress.done() + " entries, so --skip " + skip
-                            + " leaves none; nothing was written");
+            throw CommandException.usage("there are only " + progress.done()
+                    + " entries, so --skip " + skip + " leaves none; nothing was written");
         }
         progress.end();
     }
@@ -239,8 +228,7 @@ public final class LoadCommand implements Callable<Integer> {
         boolean chosen = redis.isSelected(
                 !file.isEmpty() || givenFormat != null || skip != 0 || ignored != null);
         if (!chosen && file.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "FILE|- is missing; write: kv load FILE, or kv load --from-redis HOST:PORT");
         }
         RedisOptions.refuseAsFile(file);
@@ -255,15 +243,12 @@ public final class LoadCommand implements Callable<Integer> {
             return InputStream.nullInputStream();
         }
         if (isDirectory()) {
-            throw new CommandException(
-                    ExitCode.USAGE, file + " cannot be read: it is a directory; name a file");
+            throw CommandException.usage(file + " cannot be read: it is a directory; name a file");
         }
         try {
             return Files.newInputStream(Path.of(file));
         } catch (IOException e) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    file + " cannot be read: " + FileProblem.why(e) + "; check the path");
+            throw CommandException.unreadable(file, e);
         }
     }
 }

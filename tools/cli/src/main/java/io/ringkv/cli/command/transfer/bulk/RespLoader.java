@@ -3,11 +3,9 @@ package io.ringkv.cli.command.transfer.bulk;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.cli.command.cluster.ClientLimits;
-import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.cli.command.transfer.content.RequestPipeline;
 import io.ringkv.cli.command.transfer.content.RespFile;
-import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.model.library.Libraries;
 import io.ringkv.model.library.LibraryChange;
@@ -165,9 +163,8 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
     }
 
     @Override
-    public void onFailure(KvException cause) {
-        throw progress.failure(
-                commandNumbers.remove(), ExitCode.of(cause), FailureMessage.text(cause));
+    public void onFailure(int exitCode, String why) {
+        throw progress.failure(commandNumbers.remove(), exitCode, why);
     }
 
     private void complete(long number, String reply, int exitCode) {

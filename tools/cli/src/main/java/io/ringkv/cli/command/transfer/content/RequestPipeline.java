@@ -1,8 +1,10 @@
 package io.ringkv.cli.command.transfer.content;
 
 import io.ringkv.cli.command.cluster.LargeValues;
+import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -34,7 +36,7 @@ public final class RequestPipeline {
         void onReply(Reply reply);
 
         /** Called when a request got no reply. */
-        void onFailure(KvException why);
+        void onFailure(int exitCode, String why);
     }
 
     private final Duration timeout;
@@ -112,7 +114,7 @@ public final class RequestPipeline {
             reply = oldest.reply.join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof KvException failure) {
-                handler.onFailure(failure);
+                handler.onFailure(ExitCode.of(failure), FailureMessage.text(failure));
                 return;
             }
             throw e;

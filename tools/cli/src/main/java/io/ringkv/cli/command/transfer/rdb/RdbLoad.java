@@ -3,6 +3,7 @@ package io.ringkv.cli.command.transfer.rdb;
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.LargeValues;
 import io.ringkv.cli.command.invocation.CommonOptions;
+import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.invocation.InterruptHook;
 import io.ringkv.cli.command.invocation.TransferProgress;
 import io.ringkv.cli.command.transfer.content.LeftOut;
@@ -34,10 +35,8 @@ public final class RdbLoad {
     /** @param isPartial whether to go on after a key that RingKV cannot store */
     public RdbLoad(CommonOptions options, boolean isPartial) {
         if (options.database() != 0) {
-            throw new CommandException(
-                    ExitCode.USAGE,
-                    "an RDB file names the database of each key; leave out "
-                            + CommonOptions.DATABASE);
+            throw CommandException.usage("an RDB file names the database of each key; leave out "
+                    + CommonOptions.DATABASE);
         }
         this.options = options;
         this.isPartial = isPartial;
@@ -103,9 +102,7 @@ public final class RdbLoad {
             return loader;
         } catch (CommandException | IOException e) {
             progress.clearLine();
-            throw new CommandException(
-                    e instanceof CommandException failure ? failure.exitCode() : ExitCode.REJECTED,
-                    e.getMessage() + "; " + (client == null ? NOTHING : SOME));
+            throw FailureMessage.abort(e, client == null ? NOTHING : SOME);
         }
     }
 }

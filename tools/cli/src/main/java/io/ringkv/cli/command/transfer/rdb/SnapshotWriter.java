@@ -1,13 +1,11 @@
 package io.ringkv.cli.command.transfer.rdb;
 
-import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.transfer.content.Definitions;
 import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.cli.command.transfer.content.LeftOut;
 import io.ringkv.cli.command.transfer.content.PartRequests;
 import io.ringkv.cli.command.transfer.content.RefusedKeys;
 import io.ringkv.cli.command.transfer.content.RequestPipeline;
-import io.ringkv.client.KvException;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.model.keys.CollectionPart;
@@ -206,8 +204,8 @@ final class SnapshotWriter implements RequestPipeline.ReplyHandler {
     }
 
     @Override
-    public void onFailure(KvException why) {
-        fail(subjects.remove(), ExitCode.of(why), FailureMessage.text(why));
+    public void onFailure(int exitCode, String why) {
+        fail(subjects.remove(), exitCode, why);
     }
 
     /** An error that is not about its key, such as that of a full or unavailable cluster, ends the load. */

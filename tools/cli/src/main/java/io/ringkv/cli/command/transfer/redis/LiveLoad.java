@@ -74,13 +74,11 @@ final class LiveLoad {
     /** Returns the exit code. */
     int run() {
         if (address.database() != 0 || options.database() != 0) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--live copies all databases under their own numbers; name no database");
         }
         if (!redisOptions.isFinal() && options.streams().hasNoInput()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--live waits for Enter, but has no stdin; nothing is written. Run it in a terminal, give it a pipe, or add --final");
         }
         Set<Integer> databases;
@@ -101,7 +99,7 @@ final class LiveLoad {
             try {
                 databases = databases(client);
             } catch (CommandException e) {
-                throw new CommandException(e.exitCode(), e.getMessage() + "; " + NOT_VERIFIED);
+                throw FailureMessage.abort(e, NOT_VERIFIED);
             }
         }
         if (changes.suspects.hasOverflowed()) {
@@ -158,10 +156,7 @@ final class LiveLoad {
                     + " Redis server(s) as a replica; waiting for the snapshot");
             return follow(new Cutover(options, line, replicas, changes), client, limits);
         } catch (CommandException | KvException e) {
-            throw new CommandException(
-                    ExitCode.of(e),
-                    FailureMessage.text(e) + "; "
-                            + (replicas.haveBegun() ? START_OVER : "nothing is written"));
+            throw FailureMessage.abort(e, replicas.haveBegun() ? START_OVER : "nothing is written");
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.REJECTED,

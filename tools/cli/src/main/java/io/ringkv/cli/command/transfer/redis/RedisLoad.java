@@ -151,10 +151,7 @@ final class RedisLoad {
         try (collections) {
             return steps.apply(this);
         } catch (CommandException | KvException e) {
-            throw new CommandException(
-                    ExitCode.of(e),
-                    FailureMessage.text(e) + "; "
-                            + resumeHint(redisOptions, written.get() + copied.added()));
+            throw FailureMessage.abort(e, resumeHint(redisOptions, written.get() + copied.added()));
         } finally {
             written.addAndGet(copied.added());
         }

@@ -8,7 +8,6 @@ import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.transfer.redis.source.RedisAddress;
 import io.ringkv.client.Tls;
 import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.options.PasswordSource;
 import io.ringkv.options.TlsFiles;
 
@@ -85,15 +84,13 @@ public final class RedisOptions {
      */
     public boolean isSelected(boolean file) {
         if (from != null && file) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "--from-redis copies a Redis, and FILE, --format and --skip apply to a file;"
                             + " leave one of the two out");
         }
         String stray = anyOption();
         if (from == null && !stray.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     stray
                             + " applies only to copying a Redis; add --from-redis HOST:PORT, or leave it out");
         }
@@ -120,8 +117,7 @@ public final class RedisOptions {
     /** Rejects a Redis URL given as the file, without echoing its password. */
     public static void refuseAsFile(String file) {
         if (RedisAddress.isUrl(file)) {
-            throw new CommandException(
-                    ExitCode.USAGE,
+            throw CommandException.usage(
                     "a Redis address is not a file; write --from-redis before its address");
         }
     }
@@ -151,15 +147,13 @@ public final class RedisOptions {
         try {
             address = RedisAddress.parse(String.valueOf(from));
         } catch (IllegalArgumentException e) {
-            throw new CommandException(ExitCode.USAGE, "--from-redis: " + e.getMessage());
+            throw CommandException.usage("--from-redis: " + e.getMessage());
         }
         Path file = passwordFile;
         if (!address.password().isEmpty()) {
             if (file != null) {
-                throw new CommandException(
-                        ExitCode.USAGE,
-                        "--from-redis has a password, and " + PASSWORD_FILE
-                                + " names another one; leave one of the two out");
+                throw CommandException.usage("--from-redis has a password, and " + PASSWORD_FILE
+                        + " names another one; leave one of the two out");
             }
             return address;
         }
@@ -173,10 +167,8 @@ public final class RedisOptions {
         Path file = caFile;
         if (!address.secure()) {
             if (file != null) {
-                throw new CommandException(
-                        ExitCode.USAGE,
-                        CA_OPTION + " needs TLS; write --from-redis=rediss://" + address
-                                + ", or leave it out");
+                throw CommandException.usage(CA_OPTION + " needs TLS; write --from-redis=rediss://"
+                        + address + ", or leave it out");
             }
             return null;
         }
