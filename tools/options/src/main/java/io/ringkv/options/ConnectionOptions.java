@@ -4,6 +4,7 @@ import io.ringkv.client.Credentials;
 import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.text.WhiteSpace;
 
@@ -92,6 +93,12 @@ public final class ConnectionOptions {
                 : new Credentials(given.isEmpty() ? DEFAULT_USER : given, password);
     }
 
+    /** Returns the request that logs in; null without credentials. */
+    public @Nullable Request login(Map<String, String> environment) {
+        Credentials credentials = credentials(environment);
+        return credentials == null ? null : ProtocolAccess.login(credentials);
+    }
+
     /** Returns the TLS configuration; null for plaintext. */
     public @Nullable Tls tls(Map<String, String> environment) {
         return tls.read(environment);
@@ -121,11 +128,6 @@ public final class ConnectionOptions {
      */
     public RingKvClient connect(
             String name, List<Address> servers, Map<String, String> environment) {
-        Credentials credentials = credentials(environment);
-        return ProtocolAccess.connect(
-                name,
-                servers,
-                credentials == null ? null : ProtocolAccess.login(credentials),
-                tls(environment));
+        return ProtocolAccess.connect(name, servers, login(environment), tls(environment));
     }
 }

@@ -8,12 +8,10 @@ import io.ringkv.cli.command.cluster.InspectCommand;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.InterruptHook;
 import io.ringkv.cli.command.transfer.content.Window;
-import io.ringkv.client.Credentials;
-import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.Tls;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.View;
@@ -102,9 +100,7 @@ public final class BenchCommand extends InspectCommand {
     /** Returns the configured servers plus all members, so that the run survives the loss of a configured server. */
     private List<Address> servers(View view) {
         Set<Address> servers = new LinkedHashSet<>(options().servers());
-        Servers.members(view).stream()
-                .map(member -> new Address(member.host(), member.port()))
-                .forEach(servers::add);
+        Servers.nodes(view).forEach(node -> servers.add(node.address()));
         return List.copyOf(servers);
     }
 
@@ -131,9 +127,8 @@ public final class BenchCommand extends InspectCommand {
     }
 
     private int measure(RingKvClient client, BenchKeys keys, RequestMix mix) {
-        Tls tls = options().tls();
-        ConnectionSetup setup = new ConnectionSetup(
-                loginRequest(options().credentials()), tls == null ? null : tls.protection());
+        ConnectionSetup setup =
+                new ConnectionSetup(encode(options().login()), options().tls());
         Function<View, List<LoadTarget>> targets = view -> Placements.targets(
                 Placements.byPrimary(view, options().database(), keys.keys()),
                 bench.connections(),
@@ -164,10 +159,10 @@ public final class BenchCommand extends InspectCommand {
         }
     }
 
-    private static byte[] loginRequest(@Nullable Credentials credentials) {
+    private static byte[] encode(@Nullable Request login) {
         ByteBuf request = Unpooled.buffer();
-        if (credentials != null) {
-            RequestEncoder.encode(ProtocolAccess.login(credentials), request);
+        if (login != null) {
+            RequestEncoder.encode(login, request);
         }
         return ByteBufUtil.getBytes(request);
     }

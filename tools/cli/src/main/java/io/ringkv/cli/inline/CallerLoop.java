@@ -38,16 +38,12 @@ public final class CallerLoop implements ClientNetwork, AutoCloseable {
     private long nextId = 1;
     private long tickedAt = System.nanoTime();
 
-    private CallerLoop(Selector selector, Limits limits, @Nullable ClientTls tls) {
-        this.selector = selector;
-        this.tls = tls;
-        this.limits = limits;
-    }
-
     /** @param tls used for all connections; null for plaintext */
-    public static CallerLoop create(Limits limits, @Nullable ClientTls tls) {
+    public CallerLoop(Limits limits, @Nullable ClientTls tls) {
+        this.limits = limits;
+        this.tls = tls;
         try {
-            return new CallerLoop(Selector.open(), limits, tls);
+            selector = Selector.open();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -62,7 +62,7 @@ class CallerLoopTest {
     private static RecordingCallback send(Address server, Request request, long nanos)
             throws InterruptedException {
         RecordingCallback result = new RecordingCallback();
-        try (CallerLoop loop = CallerLoop.create(LIMITS, null)) {
+        try (CallerLoop loop = new CallerLoop(LIMITS, null)) {
             ClientSettings settings = ClientSettings.of("test", List.of(server));
             ClientCore core = new ClientCore(settings, loop, new SplittableRandom(1));
             core.submit(

@@ -94,8 +94,7 @@ public final class ConfigCommand extends InspectCommand {
             try {
                 Request request =
                         Request.builder(Verb.INFO).argument(Settings.SECTION).build();
-                for (Item item : ClusterClient.throwIfError(cluster.send(request, node.address()))
-                        .items()) {
+                for (Item item : cluster.sendChecked(request, node.address()).items()) {
                     Setting setting = Setting.named(item.word(0));
                     if (setting != null && isSelected(setting, patterns)) {
                         nodesByValue

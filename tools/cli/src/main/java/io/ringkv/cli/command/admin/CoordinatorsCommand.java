@@ -126,8 +126,8 @@ public final class CoordinatorsCommand extends InspectCommand {
     private static Report list(Reply reply) {
         Report report = new Report("coordinators", List.of("coordinator", "address", "role"));
         for (Item item : reply.items()) {
-            String role = item.field("role");
-            report.row(item.word(1), item.word(2), role == null ? "-" : role);
+
+            report.row(item.word(1), item.word(2), Report.orDash(item.field("role")));
         }
         return report;
     }

@@ -1,14 +1,13 @@
 package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.client.KvException;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -38,25 +37,23 @@ final class EpochBump {
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             long epoch = cluster.sendToCoordinator(raise).longField("epoch", targetEpoch);
-            for (Member member : cluster.view().members()) {
-                if (member.isUp()) {
-                    await(cluster, member, epoch, deadline);
-                }
+            for (Servers.Server node : Servers.up(cluster.view())) {
+                await(cluster, node, epoch, deadline);
             }
         } catch (KvException e) {
             throw FailureMessage.abort(e, "no key was written");
         }
     }
 
-    private static void await(ClusterClient cluster, Member member, long epoch, long deadline) {
-        Address address = new Address(member.host(), member.port());
+    private static void await(
+            ClusterClient cluster, Servers.Server node, long epoch, long deadline) {
+
         Request request = Request.of(Verb.LIST_NODES);
-        while (ClusterClient.throwIfError(cluster.send(request, address)).longField("epoch", 0)
-                < epoch) {
+        while (cluster.sendChecked(request, node.address()).longField("epoch", 0) < epoch) {
             if (System.nanoTime() > deadline) {
                 throw new CommandException(
                         ExitCode.LEVEL_NOT_REACHABLE,
-                        "node " + member.id()
+                        "node " + node.name()
                                 + " has not received the new epoch from its coordinator; no key was written."
                                 + " Try again once kv status says HEALTHY");
             }

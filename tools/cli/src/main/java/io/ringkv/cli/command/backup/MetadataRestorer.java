@@ -1,6 +1,8 @@
 package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.Counters;
+import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.transfer.content.Definitions;
 import io.ringkv.cli.command.transfer.content.LeftOut;
@@ -13,8 +15,6 @@ import io.ringkv.model.settings.Setting;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 
 import java.util.List;
 
@@ -79,21 +79,17 @@ record MetadataRestorer(
 
     /** The limit is for each node, and this cluster may have fewer than that of the backup. It would then evict restored keys. */
     private String problemOfLimit(long limit) {
-        for (Member node : cluster.view().members()) {
-            if (limit == 0 || !node.isUp()) {
-                continue;
-            }
-            Reply stats =
-                    cluster.send(Request.of(Verb.STATS), new Address(node.host(), node.port()));
+        if (limit == 0) {
+            return "";
+        }
+        for (Servers.Server node : Servers.up(cluster.view())) {
+            Reply stats = cluster.send(Request.of(Verb.STATS), node.address());
             if (stats.isError()) {
                 return "it is not known whether the data fits: " + stats.text();
             }
-            long used = stats.items().stream()
-                    .filter(item -> item.word(0).equals("store-bytes"))
-                    .mapToLong(item -> Long.parseLong(item.word(1)))
-                    .sum();
+            long used = Counters.of(stats).getOrDefault("store-bytes", 0L);
             if (used > limit) {
-                return "the data takes " + used + " bytes on " + node.id();
+                return "the data takes " + used + " bytes on " + node.name();
             }
         }
         return "";

@@ -53,8 +53,7 @@ final class NodeConnections implements BackupSnapshot.Nodes {
 
     @Override
     public CompletableFuture<Reply> send(Request request, @Nullable Address node) {
-        Address to = Objects.requireNonNullElseGet(
-                node, () -> new Address(access.node().host(), access.node().port()));
+        Address to = Objects.requireNonNullElse(node, access.node());
         // The first TLS handshake of this process takes seconds on a busy machine.
         MemberClient.Target target =
                 new MemberClient.Target(access.cluster(), to.host(), to.port(), TIMEOUT, TIMEOUT);

@@ -1,6 +1,7 @@
 package io.ringkv.cli.command.backup;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.model.settings.BackupDestination;
 import io.ringkv.model.settings.BackupSchedule;
@@ -12,8 +13,6 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;
 
@@ -126,20 +125,17 @@ final class ScheduleOptions {
 
     /** Any node may have to take over. One that is down reports the problem when it does. */
     private static void requireAllowed(ClusterClient cluster, BackupDestination destination) {
-        for (Member node : cluster.view().members()) {
-            if (node.isUp()) {
-                String refusal = destination.refusal(ClusterClient.throwIfError(
-                                cluster.send(status(), new Address(node.host(), node.port())))
-                        .items()
-                        .stream()
-                        .filter(item -> item.word(0).equals("ALLOWED"))
-                        .map(item -> new BackupDestination(item.word(1)))
-                        .toList());
-                if (refusal != null) {
-                    throw new CommandException(
-                            ExitCode.NOT_ALLOWED,
-                            "on node " + node.id() + ", " + refusal + ". Nothing was changed");
-                }
+        for (Servers.Server node : Servers.up(cluster.view())) {
+            List<BackupDestination> allowed =
+                    cluster.sendChecked(status(), node.address()).items().stream()
+                            .filter(item -> item.word(0).equals("ALLOWED"))
+                            .map(item -> new BackupDestination(item.word(1)))
+                            .toList();
+            String refusal = destination.refusal(allowed);
+            if (refusal != null) {
+                throw new CommandException(
+                        ExitCode.NOT_ALLOWED,
+                        "on node " + node.name() + ", " + refusal + ". Nothing was changed");
             }
         }
     }

@@ -2,17 +2,13 @@ package io.ringkv.cli.command.check;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
+import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
-import io.ringkv.options.CommandException;
-import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -30,7 +26,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
 
     /** One node with its last reply. */
     private static final class NodeScrub {
-        final Member member;
+        final Servers.Server server;
 
         @Nullable
         Reply lastReply;
@@ -40,8 +36,8 @@ final class ClusterScrub implements ProgressWaiter.Progress {
         String error = "";
         boolean finished;
 
-        NodeScrub(Member member) {
-            this.member = member;
+        NodeScrub(Servers.Server server) {
+            this.server = server;
         }
 
         long count(String name) {
@@ -57,35 +53,25 @@ final class ClusterScrub implements ProgressWaiter.Progress {
         }
 
         String word(String name) {
-            String value = lastReply == null ? null : lastReply.field(name);
-            return value == null ? "-" : value;
+            return Report.orDash(lastReply == null ? null : lastReply.field(name));
         }
     }
 
     private final ClusterClient cluster;
     private final int slots;
-    private final List<NodeScrub> nodes = new ArrayList<>();
+    private final List<NodeScrub> nodes;
 
-    private ClusterScrub(ClusterClient cluster, int slots) {
+    /** Creates the state for all members, without contacting them yet. */
+    ClusterScrub(ClusterClient cluster) {
         this.cluster = cluster;
-        this.slots = slots;
+        View view = cluster.view();
+        slots = view.slots().size();
+        nodes = Servers.nodes(view).stream().map(NodeScrub::new).toList();
     }
 
     /** Returns the number of the cluster's slots. */
     int slots() {
         return slots;
-    }
-
-    /** Creates the state for all members, without contacting them yet. */
-    static ClusterScrub of(ClusterClient cluster) {
-        View view = cluster.view();
-        ClusterScrub scrub = new ClusterScrub(cluster, view.slots().size());
-        for (Member member : view.members()) {
-            if (member.state() != MemberState.REMOVED) {
-                scrub.nodes.add(new NodeScrub(member));
-            }
-        }
-        return scrub;
     }
 
     /** Polls each node for its progress. */
@@ -103,7 +89,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
         for (NodeScrub node : nodes) {
             String refusal = start(node);
             if (!refusal.isEmpty()) {
-                refused.add(node.member.id() + ": " + refusal);
+                refused.add(node.server.name() + ": " + refusal);
             }
         }
         requireReachableNode();
@@ -142,9 +128,9 @@ final class ClusterScrub implements ProgressWaiter.Progress {
             return "";
         }
         try {
-            Address address = new Address(node.member.host(), node.member.port());
+
             Request request = Request.builder(Verb.REPAIR).argument(action).build();
-            node.lastReply = ClusterClient.throwIfError(cluster.send(request, address));
+            node.lastReply = cluster.sendChecked(request, node.server.address());
         } catch (KvException e) {
             if (e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
                 return String.valueOf(e.getMessage());
@@ -157,8 +143,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
 
     private ClusterScrub requireReachableNode() {
         if (nodes.stream().allMatch(node -> !node.error.isEmpty())) {
-            throw new CommandException(
-                    ExitCode.CANNOT_CONNECT, "no node answered; list the nodes with: kv nodes");
+            throw Servers.noneAnswered();
         }
         return this;
     }
@@ -178,7 +163,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
                 .filter(node -> node.error.isEmpty()
                         && (node.count("sweep") != node.number
                                 || !node.word("state").equals("idle")))
-                .map(node -> node.member.id())
+                .map(node -> node.server.name())
                 .toList();
     }
 
@@ -186,7 +171,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
     List<String> unreachable() {
         return nodes.stream()
                 .filter(node -> !node.error.isEmpty())
-                .map(node -> node.member.id() + ": " + node.error)
+                .map(node -> node.server.name() + ": " + node.error)
                 .toList();
     }
 
@@ -209,7 +194,7 @@ final class ClusterScrub implements ProgressWaiter.Progress {
         for (NodeScrub node : nodes) {
             if (node.lastReply != null) {
                 List<Object> cells = new ArrayList<>(
-                        List.of(node.member.id(), node.word("state"), node.word("pace")));
+                        List.of(node.server.name(), node.word("state"), node.word("pace")));
                 cells.add(node.count("sweep"));
                 COUNTS.forEach(count -> cells.add(node.count(count)));
                 cells.add(Report.cell(node.word("seconds-since")));

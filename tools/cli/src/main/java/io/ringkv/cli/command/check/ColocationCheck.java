@@ -32,7 +32,7 @@ final class ColocationCheck {
         for (Servers.Server node :
                 Servers.nodes(cluster).stream().limit(NODES_MAX).toList()) {
             try {
-                ClusterClient.throwIfError(cluster.send(request, node.address(), TIMEOUT))
+                cluster.sendChecked(request, node.address(), TIMEOUT)
                         .items()
                         .forEach(item -> rates.merge(
                                 item.word(1), item.longField("per-second", 0), Long::sum));

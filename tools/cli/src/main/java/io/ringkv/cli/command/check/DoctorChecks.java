@@ -2,9 +2,8 @@ package io.ringkv.cli.command.check;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
-import io.ringkv.cli.command.cluster.PortProbe;
+import io.ringkv.cli.command.cluster.Counters;
 import io.ringkv.cli.command.cluster.Servers;
-import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
 import io.ringkv.client.core.Health;
 import io.ringkv.model.access.Catalog;
@@ -15,15 +14,15 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
+import io.ringkv.runtime.process.Lookups;
 import io.ringkv.transport.tls.HandshakeProblem;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +41,8 @@ final class DoctorChecks {
 
     /** A healthy server replies within a few ms, and each unresponsive server costs this much time. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final int CONNECT_MILLIS_MAX = 500;
 
     private static final String COORDINATOR_FIX =
             "start the coordinator; until then no node can join and no primary is replaced";
@@ -131,19 +132,19 @@ final class DoctorChecks {
     }
 
     private void members(List<Address> servers) {
-        List<Member> members;
+        List<Servers.Server> members;
         try {
             View view = cluster.view();
-            members = Servers.members(view);
+            members = Servers.nodes(view);
             findings.addAll(RegionChecks.of(view));
         } catch (KvException e) {
             findings.add(
                     Finding.wrong("view", String.valueOf(e.getMessage()), "see the servers' logs"));
             return;
         }
-        for (Member member : members) {
-            Address advertised = new Address(member.host(), member.port());
-            String node = "node " + member.id() + " at " + advertised;
+        for (Servers.Server member : members) {
+            Address advertised = member.address();
+            String node = "node " + member.name() + " at " + advertised;
             String subject = servers.contains(advertised) ? server(advertised) : node;
             if (!servers.contains(advertised)) {
                 probe(
@@ -164,43 +165,43 @@ final class DoctorChecks {
         ServerProcessInfo info;
         try {
             Request request = Request.builder(Verb.INFO).argument("process").build();
-            info = ServerProcessInfo.of(
-                    ClusterClient.throwIfError(cluster.send(request, address, PROBE_TIMEOUT)));
+            info = ServerProcessInfo.of(cluster.sendChecked(request, address, PROBE_TIMEOUT));
         } catch (KvException e) {
             String problem = String.valueOf(e.getMessage());
             String next = e.errorClass() == ErrorClass.AUTH
                     ? LOGIN_FIX
                     : problem.contains(HandshakeProblem.EXPIRED)
                             ? CERTIFICATE_FIX
-                            : PortProbe.acceptsConnections(address) ? UNRESPONSIVE_FIX : fix;
+                            : acceptsConnections(address) ? UNRESPONSIVE_FIX : fix;
             findings.add(Finding.wrong(subject, problem, next));
             return;
         }
         checkProcess(subject, info, before, System.currentTimeMillis());
     }
 
+    /** The OS accepts connections even for a hung process. */
+    private static boolean acceptsConnections(Address address) {
+        try {
+            Lookups.connect(address, CONNECT_MILLIS_MAX).close();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private void checkStore(String subject, Address address) {
         try {
             Request hello = Request.builder(Verb.HELLO).argument("1").build();
-            recordValueLimit(
-                    subject,
-                    ClusterClient.throwIfError(cluster.send(hello, address, PROBE_TIMEOUT)));
+            recordValueLimit(subject, cluster.sendChecked(hello, address, PROBE_TIMEOUT));
             checkStats(
-                    subject,
-                    ClusterClient.throwIfError(
-                            cluster.send(Request.of(Verb.STATS), address, PROBE_TIMEOUT)));
+                    subject, cluster.sendChecked(Request.of(Verb.STATS), address, PROBE_TIMEOUT));
         } catch (KvException e) {
             findings.add(Finding.wrong(subject, String.valueOf(e.getMessage()), "see its log"));
         }
     }
 
     void checkStats(String subject, Reply stats) {
-        Map<String, Long> counters = new HashMap<>();
-        for (Item item : stats.items()) {
-            if (Report.cell(item.word(1)) instanceof Long number) {
-                counters.put(item.word(0), number);
-            }
-        }
+        Map<String, Long> counters = Counters.of(stats);
         Stream.of(FsyncCheck.of(subject, counters), BacklogCheck.of(subject, counters))
                 .filter(Objects::nonNull)
                 .forEach(findings::add);

@@ -1,26 +1,24 @@
 package io.ringkv.cli.command.check;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.Counters;
 import io.ringkv.cli.command.cluster.ProgressWaiter;
+import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.client.KvException;
-import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
 
-import java.util.Set;
+import java.util.Map;
 
 /**
  * Counts slot replicas left on nodes that are no longer in the replica set. Nodes drop them in the background, slowly
  * when busy. They are considered stuck once their number stops falling.
  */
 final class OrphanedReplicas implements ProgressWaiter.Progress {
-    private static final Set<String> HELD_SLOT_COUNTERS = Set.of("slots-held", "databases-held");
+
     private static final int STALLED_POLLS_MAX = 15;
 
     private final ClusterClient cluster;
@@ -37,11 +35,8 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
         View view = cluster.view();
         long before = count;
         count = 0;
-        for (Member member : view.members()) {
-            if (member.state() != MemberState.REMOVED) {
-                count += Math.max(
-                        0, storedSlots(cluster, member) - assignedSlots(view, member.disk()));
-            }
+        for (Member member : Servers.members(view)) {
+            count += Math.max(0, storedSlots(member) - assignedSlots(view, member.disk()));
         }
         stalledPolls = count < before ? 0 : stalledPolls + 1;
         movesPending = view.assignedSlots().stream()
@@ -76,21 +71,15 @@ final class OrphanedReplicas implements ProgressWaiter.Progress {
                 .sum();
     }
 
-    private static long storedSlots(ClusterClient cluster, Member member) {
+    private long storedSlots(Member member) {
         try {
-            Address address = new Address(member.host(), member.port());
-            Reply stats = ClusterClient.throwIfError(cluster.send(Request.of(Verb.STATS), address));
-            return stats.items().stream()
-                    .filter(item -> HELD_SLOT_COUNTERS.contains(item.word(0)))
-                    .mapToLong(OrphanedReplicas::number)
-                    .sum();
+            Map<String, Long> counters = Counters.of(cluster.sendChecked(
+                    Request.of(Verb.STATS), Servers.node(member).address()));
+            return counters.getOrDefault("slots-held", 0L)
+                    + counters.getOrDefault("databases-held", 0L);
         } catch (KvException e) {
             // The scrub has already reported this node as unreachable.
             return 0;
         }
-    }
-
-    private static long number(Item item) {
-        return Long.parseLong(item.word(1));
     }
 }

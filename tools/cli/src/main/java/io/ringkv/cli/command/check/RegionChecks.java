@@ -1,11 +1,11 @@
 package io.ringkv.cli.command.check;
 
+import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.hashing.Locations;
 import io.ringkv.model.cluster.Majority;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
-import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class RegionChecks {
     }
 
     private Stream<Member> members() {
-        return view.members().stream().filter(member -> member.state() != MemberState.REMOVED);
+        return Servers.members(view).stream();
     }
 
     private static List<String> regionsOf(Stream<Member> members) {

@@ -51,7 +51,7 @@ public final class RepairCommand extends InspectCommand {
             throw CommandException.usage(
                     "--wait goes with start, and does nothing for status; leave one of the two out");
         }
-        ClusterScrub scrubs = ClusterScrub.of(cluster);
+        ClusterScrub scrubs = new ClusterScrub(cluster);
         List<String> refused = List.of();
         if (action == Action.status) {
             scrubs.poll();

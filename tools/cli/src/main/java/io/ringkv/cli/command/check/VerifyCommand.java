@@ -61,7 +61,7 @@ public final class VerifyCommand extends InspectCommand {
     }
 
     private ClusterScrub runScrub(ClusterClient cluster) {
-        ClusterScrub scrub = ClusterScrub.of(cluster);
+        ClusterScrub scrub = new ClusterScrub(cluster);
         List<String> unused = scrub.start();
         return new ProgressWaiter(
                         options(), "the scrubs continue; kv repair status shows their progress")

@@ -3,11 +3,8 @@ package io.ringkv.cli.command.cluster;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.inline.CallerLoop;
 import io.ringkv.client.CannotConnectException;
-import io.ringkv.client.Credentials;
 import io.ringkv.client.KvException;
-import io.ringkv.client.ProtocolAccess;
 import io.ringkv.client.RingKvClient;
-import io.ringkv.client.Tls;
 import io.ringkv.client.blocking.BlockingCall;
 import io.ringkv.client.blocking.BlockingCalls;
 import io.ringkv.client.core.ChangeSubscriber;
@@ -25,7 +22,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 import io.ringkv.redis.call.CallReplies;
@@ -34,10 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -55,40 +49,27 @@ public final class ClusterClient implements AutoCloseable {
     private static final long IDLE_NANOS_MAX = 60_000_000_000L;
 
     private final CallerLoop loop;
-    private final @Nullable Credentials credentials;
+    private final CommonOptions options;
+    private final @Nullable Request login;
     private final Duration timeout;
-    private final Function<Request, Duration> timeoutFor;
+
     private int database;
     private final List<Address> seeds;
     private final ServerCache serverCache;
     private ClientCore core;
     private long lastRequestAt = System.nanoTime();
 
-    public ClusterClient(List<Address> servers, Duration timeout) {
-        this(loop(null), servers, timeout, any -> timeout, 0, null, ServerCache.of(Map.of()));
-    }
-
-    /**
-     * @param database the default database
-     * @param credentials null for no login
-     * @param serverCache the cache of servers that earlier commands discovered
-     */
-    private ClusterClient(
-            CallerLoop loop,
-            List<Address> servers,
-            Duration timeout,
-            Function<Request, Duration> timeoutFor,
-            int database,
-            @Nullable Credentials credentials,
-            ServerCache serverCache) {
-        this.credentials = credentials;
-        this.database = database;
-        this.seeds = List.copyOf(servers);
-        this.serverCache = serverCache;
-        this.loop = loop;
-        this.core = client(servers);
-        this.timeout = timeout;
-        this.timeoutFor = timeoutFor;
+    private ClusterClient(CommonOptions options, List<Address> others) {
+        this.options = options;
+        login = options.login();
+        timeout = options.requestTimeout();
+        database = options.database();
+        seeds = union(options.servers(), others);
+        serverCache = ServerCache.of(options.streams().env());
+        // The heap of the servers limits their replies.
+        loop = new CallerLoop(
+                Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING), options.tls());
+        core = client(seeds);
     }
 
     /** Connects to the cluster that the options name. */
@@ -98,14 +79,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** @param others further servers of the same cluster */
     public static ClusterClient of(CommonOptions options, List<Address> others) {
-        return new ClusterClient(
-                loop(options.tls()),
-                union(options.servers(), others),
-                options.requestTimeout(),
-                options::timeoutFor,
-                options.database(),
-                options.credentials(),
-                ServerCache.of(options.streams().env()));
+        return new ClusterClient(options, others);
     }
 
     /** Returns a client of the Java library. Like this class, it finds a known cluster although the named servers are down. */
@@ -114,10 +88,8 @@ public final class ClusterClient implements AutoCloseable {
             View view = cluster.serverCache.lookup(cluster.seeds) == null
                     ? View.none()
                     : cluster.view();
-            List<Address> nodes = view.members().stream()
-                    .filter(Member::isUp)
-                    .map(node -> new Address(node.host(), node.port()))
-                    .toList();
+            List<Address> nodes =
+                    Servers.up(view).stream().map(Servers.Server::address).toList();
             return options.connect(name, union(cluster.seeds, nodes));
         }
     }
@@ -126,16 +98,8 @@ public final class ClusterClient implements AutoCloseable {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
-    private static CallerLoop loop(@Nullable Tls tls) {
-        return CallerLoop.create(
-                // The heap of the servers limits their replies.
-                Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING),
-                tls == null ? null : tls.protection());
-    }
-
     private ClientSettings settings(List<Address> servers) {
-        return ClientSettings.of("kv", servers)
-                .withLogin(credentials == null ? null : ProtocolAccess.login(credentials));
+        return ClientSettings.of("kv", servers).withLogin(login);
     }
 
     private ClientCore client(List<Address> servers) {
@@ -159,7 +123,8 @@ public final class ClusterClient implements AutoCloseable {
      */
     public Reply send(Request request) {
         long nanos = Math.max(
-                1, request.nanosOption(Option.TIMEOUT, timeoutFor.apply(request).toNanos()));
+                1,
+                request.nanosOption(Option.TIMEOUT, options.timeoutFor(request).toNanos()));
         if (BlockingCalls.blocks(request)) {
             return awaitBlocking(ClientRequest.of(request, Route.NODE, nanos));
         }
@@ -201,7 +166,15 @@ public final class ClusterClient implements AutoCloseable {
         return throwIfError(send(request));
     }
 
-    /** Like {@link #sendChecked}, but sends the request only to a coordinator. */
+    public Reply sendChecked(Request request, Address to) {
+        return sendChecked(request, to, timeout);
+    }
+
+    public Reply sendChecked(Request request, Address to, Duration maxWait) {
+        return throwIfError(send(request, to, maxWait));
+    }
+
+    /** Like {@link #sendChecked(Request)}, but sends the request only to a coordinator. */
     public Reply sendToCoordinator(Request request) {
         return throwIfError(await(ClientRequest.of(request, Route.COORDINATOR, timeout.toNanos())));
     }

@@ -52,8 +52,7 @@ public record CoordinatorStatus(
                 continue;
             }
             try {
-                Reply reply = ClusterClient.throwIfError(
-                        cluster.send(Request.of(Verb.STATUS), address, PROBE_TIMEOUT));
+                Reply reply = cluster.sendChecked(Request.of(Verb.STATUS), address, PROBE_TIMEOUT);
                 if (reply.field(ANSWERED_BY_FIELD) == null) {
                     return new CoordinatorStatus(
                             LeaderlessStatus.withNodeFallback(cluster, reply), address, "", "");
@@ -103,6 +102,6 @@ public record CoordinatorStatus(
         Address named = coordinator;
         return named == null
                 ? cluster.sendToCoordinator(request)
-                : ClusterClient.throwIfError(cluster.send(request, named));
+                : cluster.sendChecked(request, named);
     }
 }

@@ -5,8 +5,6 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -29,8 +27,7 @@ public final class LargeValues {
     public static Duration timeout(Duration base, ClusterClient cluster) {
         return timeout(
                 base,
-                cluster.view().members().stream()
-                        .filter(Member::isUp)
+                Servers.up(cluster.view()).stream()
                         .flatMap(node -> limits(cluster, node, HELLO_TIMEOUT).stream())
                         .map(Limits::valueBytesMax)
                         .findFirst()
@@ -38,10 +35,9 @@ public final class LargeValues {
     }
 
     /** Returns the sizes that every node accepts. One that does not reply refuses a larger value later. */
-    public static Limits smallestLimits(ClusterClient cluster, Duration timeout) {
-        return cluster.view().members().stream()
-                .filter(Member::isUp)
-                .flatMap(node -> limits(cluster, node, timeout).stream())
+    public static Limits smallestLimits(ClusterClient cluster) {
+        return Servers.up(cluster.view()).stream()
+                .flatMap(node -> limits(cluster, node, cluster.timeout()).stream())
                 .reduce((one, other) -> one.withValueBytesMax(
                                 Math.min(one.valueBytesMax(), other.valueBytesMax()))
                         .withStringBytesMax(Math.min(one.stringBytesMax(), other.stringBytesMax())))
@@ -49,10 +45,11 @@ public final class LargeValues {
     }
 
     /** Returns the node's limits for values and strings; empty if it does not reply. */
-    private static Optional<Limits> limits(ClusterClient cluster, Member node, Duration timeout) {
+    private static Optional<Limits> limits(
+            ClusterClient cluster, Servers.Server node, Duration timeout) {
         Request hello = Request.builder(Verb.HELLO).argument("1").build();
         try {
-            Reply reply = cluster.send(hello, new Address(node.host(), node.port()), timeout);
+            Reply reply = cluster.send(hello, node.address(), timeout);
             long value = reply.longField("value", Limits.DEFAULT.valueBytesMax());
             long string = reply.longField("string", value);
             return Optional.of(Limits.DEFAULT

@@ -5,7 +5,6 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 
 import org.jspecify.annotations.Nullable;
@@ -48,10 +47,10 @@ final class LeaderlessStatus {
         for (Member member :
                 members.subList(0, Math.min(members.size(), CoordinatorStatus.PROBES_MAX))) {
             try {
-                Reply status = ClusterClient.throwIfError(cluster.send(
+                Reply status = cluster.sendChecked(
                         Request.of(Verb.STATUS),
-                        new Address(member.host(), member.port()),
-                        CoordinatorStatus.PROBE_TIMEOUT));
+                        Servers.node(member).address(),
+                        CoordinatorStatus.PROBE_TIMEOUT);
                 if (status.field(CoordinatorStatus.ANSWERED_BY_FIELD) != null) {
                     return status;
                 }

@@ -9,6 +9,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A node that the user named in a command, with the coordinator that handles requests about it. If there is no such
@@ -60,12 +61,7 @@ public record NamedNode(String id, ClusterClient cluster, CoordinatorStatus coor
                 .orElse(REMOVED);
     }
 
-    public PendingMoves pendingMoves() {
-        return PendingMoves.fetch(cluster, coordinator);
-    }
-
     private static String state(Item item) {
-        String state = item.field("state");
-        return state == null ? "" : state;
+        return Objects.requireNonNullElse(item.field("state"), "");
     }
 }

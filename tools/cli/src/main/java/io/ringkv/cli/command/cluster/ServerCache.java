@@ -1,7 +1,6 @@
 package io.ringkv.cli.command.cluster;
 
 import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
@@ -59,10 +58,9 @@ public final class ServerCache {
 
     /** Caches the nodes of a view that are UP. The new line goes first, and the oldest lines are dropped. */
     void save(List<Address> seeds, View view) {
-        List<Address> servers = view.members().stream()
-                .filter(Member::isUp)
+        List<Address> servers = Servers.up(view).stream()
                 .limit(SERVERS_MAX)
-                .map(member -> new Address(member.host(), member.port()))
+                .map(Servers.Server::address)
                 .toList();
         String start = joined(seeds) + " ";
         String line = start + view.clusterId() + " " + joined(servers);

@@ -1,6 +1,7 @@
 package io.ringkv.cli.command.cluster;
 
 import io.ringkv.options.CommandException;
+import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
@@ -49,12 +50,22 @@ public final class Servers {
                 + (ids.isEmpty() ? "" : ", which has " + String.join(", ", ids)));
     }
 
+    public static CommandException noneAnswered() {
+        return new CommandException(
+                ExitCode.CANNOT_CONNECT, "no node answered; list the nodes with: kv nodes");
+    }
+
     public static List<Server> nodes(ClusterClient cluster) {
         return nodes(cluster.view());
     }
 
-    private static List<Server> nodes(View view) {
+    public static List<Server> nodes(View view) {
         return members(view).stream().map(Servers::node).toList();
+    }
+
+    /** Returns the nodes that are up. */
+    public static List<Server> up(View view) {
+        return view.members().stream().filter(Member::isUp).map(Servers::node).toList();
     }
 
     /** Returns the members, except removed ones, whose processes may still run. */
@@ -64,7 +75,7 @@ public final class Servers {
                 .toList();
     }
 
-    private static Server node(Member member) {
+    public static Server node(Member member) {
         return new Server(member.id(), new Address(member.host(), member.port()));
     }
 }

@@ -115,8 +115,7 @@ public final class ExplainCommand extends InspectCommand {
     /** Returns a replica's state for the key; an empty reply if the node is unreachable. */
     private Reply replicaState(ClusterClient cluster, Item item) {
         try {
-            return ClusterClient.throwIfError(
-                    cluster.send(explainRequest(), Address.parse(item.word(2))));
+            return cluster.sendChecked(explainRequest(), Address.parse(item.word(2)));
         } catch (KvException | IllegalArgumentException e) {
             partial = true;
             warn(FailureMessage.text(e, "the other replicas are shown"));
@@ -129,11 +128,9 @@ public final class ExplainCommand extends InspectCommand {
         row[0] = item.word(1);
         row[1] = item.word(2);
         row[2] = item.word(0);
-        String state = item.field("state");
-        row[3] = state == null ? "-" : state;
+        row[3] = Report.orDash(item.field("state"));
         for (int i = 0; i < REPLICA_FIELDS.size(); i++) {
-            String value = replicaState.field(REPLICA_FIELDS.get(i));
-            row[4 + i] = value == null ? "-" : Report.cell(value);
+            row[4 + i] = Report.cell(Report.orDash(replicaState.field(REPLICA_FIELDS.get(i))));
         }
         row[row.length - 1] = failureImpact;
         return row;

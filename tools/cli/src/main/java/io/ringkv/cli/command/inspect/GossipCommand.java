@@ -7,7 +7,6 @@ import io.ringkv.cli.command.invocation.Bounds;
 import io.ringkv.cli.command.invocation.FailureMessage;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
-import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
@@ -64,8 +63,7 @@ public final class GossipCommand extends InspectCommand {
         }
         errors.forEach(this::warn);
         if (result == null) {
-            throw new CommandException(
-                    ExitCode.CANNOT_CONNECT, "no node answered; list the nodes with: kv nodes");
+            throw Servers.noneAnswered();
         }
         write(result);
         return ExitCode.OK;
@@ -100,7 +98,7 @@ public final class GossipCommand extends InspectCommand {
     }
 
     private static Reply table(ClusterClient cluster, Servers.Server server) {
-        return ClusterClient.throwIfError(cluster.send(Request.of(Verb.GOSSIP), server.address()));
+        return cluster.sendChecked(Request.of(Verb.GOSSIP), server.address());
     }
 
     /** @param queried the server's name, used if the reply has no id */
@@ -113,18 +111,13 @@ public final class GossipCommand extends InspectCommand {
             long epoch = item.longField("epoch", 0);
             report.row(
                     item.word(0),
-                    text(item, "addr"),
+                    Report.orDash(item.field("addr")),
                     item.longField("inc", 0),
                     epoch == 0 ? "-" : epoch,
-                    text(item, "state"),
-                    text(item, "by"),
+                    Report.orDash(item.field("state")),
+                    Report.orDash(item.field("by")),
                     item.longField("age-ms", 0));
         }
         return report;
-    }
-
-    private static String text(Item item, String field) {
-        String value = item.field(field);
-        return value == null ? "-" : value;
     }
 }

@@ -1,13 +1,11 @@
 package io.ringkv.cli.command.inspect;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.client.KvException;
 import io.ringkv.model.cluster.LiveCopy;
-import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,14 +44,11 @@ record LiveCopies(List<Attached> all, List<KvException> failures) {
         Request info = Request.builder(Verb.INFO).argument(LiveCopy.SECTION).build();
         List<Attached> all = new ArrayList<>();
         List<KvException> failures = new ArrayList<>();
-        for (Member node :
-                cluster.view().members().stream().filter(Member::isUp).toList()) {
+        for (Servers.Server node : Servers.up(cluster.view())) {
             long askedAt = System.nanoTime();
             try {
-                Reply reply =
-                        cluster.send(info, new Address(node.host(), node.port()), timeoutPerNode);
-                LiveCopy.listOf(ClusterClient.throwIfError(reply))
-                        .forEach(copy -> all.add(new Attached(node.id(), copy, askedAt)));
+                LiveCopy.listOf(cluster.sendChecked(info, node.address(), timeoutPerNode))
+                        .forEach(copy -> all.add(new Attached(node.name(), copy, askedAt)));
             } catch (KvException e) {
                 failures.add(e);
             }

@@ -72,12 +72,12 @@ public final class LogLevelCommand extends InspectCommand {
         List<KvException> failures = new ArrayList<>();
         for (Servers.Server server : servers) {
             try {
-                Reply reply = ClusterClient.throwIfError(cluster.send(request(), server.address()));
+                Reply reply = cluster.sendChecked(request(), server.address());
                 report.row(
                         server.name(),
-                        fieldOrDash(reply, "logger"),
-                        fieldOrDash(reply, "old"),
-                        fieldOrDash(reply, "new"));
+                        Report.orDash(reply.field("logger")),
+                        Report.orDash(reply.field("old")),
+                        Report.orDash(reply.field("new")));
             } catch (KvException e) {
                 if (e.errorClass() == ErrorClass.FATAL) {
                     // The request itself is invalid, so every server would refuse it.
@@ -103,10 +103,5 @@ public final class LogLevelCommand extends InspectCommand {
             request.argument(given);
         }
         return request.argument(level.name()).build();
-    }
-
-    private static String fieldOrDash(Reply reply, String name) {
-        String value = reply.field(name);
-        return value == null ? "-" : value;
     }
 }

@@ -44,8 +44,7 @@ public final class NodesCommand extends InspectCommand {
             cells[0] = item.word(1);
             cells[1] = item.word(2);
             for (int i = 0; i < FIELDS.size(); i++) {
-                String value = item.field(FIELDS.get(i));
-                cells[2 + i] = value == null ? "-" : Report.cell(value);
+                cells[2 + i] = Report.cell(Report.orDash(item.field(FIELDS.get(i))));
             }
             report.row(cells);
         }

@@ -1,11 +1,10 @@
 package io.ringkv.cli.command.inspect;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.Counters;
 import io.ringkv.cli.command.cluster.PendingMoves;
 import io.ringkv.cli.command.cluster.Servers;
-import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
-import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -45,24 +44,11 @@ record Sample(
     private static Map<String, Long> counts(ClusterClient cluster, Servers.Server server) {
         Map<String, Long> counts = new TreeMap<>();
         Request latency = Request.builder(Verb.INFO).argument("latency").build();
-        Reply percentiles = ClusterClient.throwIfError(cluster.send(latency, server.address()));
+        Reply percentiles = cluster.sendChecked(latency, server.address());
         for (String name : List.of("p50-us", "p99-us", "max-us")) {
             counts.put(name, percentiles.longField(name, 0));
         }
-        Reply stats =
-                ClusterClient.throwIfError(cluster.send(Request.of(Verb.STATS), server.address()));
-        counts.putAll(counters(stats));
-        return counts;
-    }
-
-    /** Returns the numbers in a reply to {@code STATS}. */
-    static Map<String, Long> counters(Reply stats) {
-        Map<String, Long> counts = new TreeMap<>();
-        for (Item item : stats.items()) {
-            if (Report.cell(item.word(1)) instanceof Long number) {
-                counts.put(item.word(0), number);
-            }
-        }
+        counts.putAll(Counters.of(cluster.sendChecked(Request.of(Verb.STATS), server.address())));
         return counts;
     }
 

@@ -13,8 +13,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -57,14 +55,10 @@ public final class SlowlogCommand extends InspectCommand {
                     item.word(0),
                     item.word(1).isEmpty() ? "-" : item.word(1),
                     BigDecimal.valueOf(item.longField("took-us", 0), 3),
-                    orDash(item.field("status")),
-                    orDash(item.field("from")),
+                    Report.orDash(item.field("status")),
+                    Report.orDash(item.field("from")),
                     item.field("forwarded") == null ? "no" : "yes",
-                    orDash(item.field("trace")));
-        }
-
-        private static String orDash(@Nullable String text) {
-            return text == null ? "-" : text;
+                    Report.orDash(item.field("trace")));
         }
     }
 
@@ -86,7 +80,7 @@ public final class SlowlogCommand extends InspectCommand {
                 Request request = Request.builder(Verb.SLOWLOG)
                         .argument(Integer.toString(count))
                         .build();
-                Reply reply = ClusterClient.throwIfError(cluster.send(request, server.address()));
+                Reply reply = cluster.sendChecked(request, server.address());
                 reply.items().forEach(item -> entries.add(new Entry(server.name(), item)));
                 answered++;
             } catch (KvException e) {

@@ -8,14 +8,11 @@ import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.cli.command.output.Sizes;
 import io.ringkv.client.KvException;
-import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Address;
-import io.ringkv.protocol.view.Member;
 
 import picocli.CommandLine.Command;
 
@@ -37,39 +34,33 @@ public final class StatsCommand extends InspectCommand {
     private static final String MEMORY = "memory-resident";
 
     /** The totals of the whole cluster. A key counts once, at its primary. */
-    private static final Map<String, String> TOTALS = totals();
-
-    private static Map<String, String> totals() {
-        Map<String, String> totals = new LinkedHashMap<>();
-        totals.put("keys", "keys-primary");
-        totals.put("bytes-on-disk", "bytes-on-disk");
-        totals.put("writes", "writes");
-        totals.put("reads", "reads");
-        return totals;
-    }
+    private static final List<Map.Entry<String, String>> TOTALS = List.of(
+            Map.entry("keys", "keys-primary"),
+            Map.entry("bytes-on-disk", "bytes-on-disk"),
+            Map.entry("writes", "writes"),
+            Map.entry("reads", "reads"));
 
     @Override
     public int inspect(ClusterClient cluster) {
         Map<String, Map<String, Object>> byNode = new LinkedHashMap<>();
         List<String> columns = new ArrayList<>(List.of("node"));
-        List<Member> members = Servers.members(cluster.view());
-        for (Member member : members) {
+        List<Servers.Server> members = Servers.nodes(cluster);
+        for (Servers.Server member : members) {
             try {
-                Address address = new Address(member.host(), member.port());
-                Reply reply =
-                        ClusterClient.throwIfError(cluster.send(Request.of(Verb.STATS), address));
+
+                Reply reply = cluster.sendChecked(Request.of(Verb.STATS), member.address());
                 Map<String, Object> counters = counters(reply, columns);
                 if (options().isForPerson()) {
-                    counters.putAll(counters(cluster.send(PROCESS_INFO, address), columns));
+                    counters.putAll(
+                            counters(cluster.send(PROCESS_INFO, member.address()), columns));
                 }
-                byNode.put(member.id(), counters);
+                byNode.put(member.name(), counters);
             } catch (KvException e) {
                 warn(FailureMessage.text(e, "the other nodes are shown"));
             }
         }
         if (byNode.isEmpty()) {
-            throw new CommandException(
-                    ExitCode.CANNOT_CONNECT, "no node answered; list the nodes with: kv nodes");
+            throw Servers.noneAnswered();
         }
         write(
                 options().isForPerson()
@@ -104,11 +95,11 @@ public final class StatsCommand extends InspectCommand {
 
     private Report allCounters(Map<String, Map<String, Object>> byNode, List<String> columns) {
         Report report = report(byNode, columns);
-        TOTALS.forEach((name, counter) -> {
-            if (columns.contains(counter)) {
-                report.field(name, total(byNode, counter));
+        for (Map.Entry<String, String> total : TOTALS) {
+            if (columns.contains(total.getValue())) {
+                report.field(total.getKey(), total(byNode, total.getValue()));
             }
-        });
+        }
         return format() == OutputFormat.table ? report.transposed("counter") : report;
     }
 

@@ -1,6 +1,7 @@
 package io.ringkv.cli.command.inspect;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.Counters;
 import io.ringkv.cli.command.cluster.Servers;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.client.KvException;
@@ -43,7 +44,7 @@ final class TransactionNotes {
 
     private static Map<String, Long> counters(ClusterClient cluster, Servers.Server node) {
         try {
-            return Sample.counters(cluster.send(Request.of(Verb.STATS), node.address(), TIMEOUT));
+            return Counters.of(cluster.send(Request.of(Verb.STATS), node.address(), TIMEOUT));
         } catch (KvException e) {
             // The other rows name the nodes that are down.
             return Map.of();

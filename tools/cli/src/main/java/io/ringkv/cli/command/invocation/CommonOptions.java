@@ -2,7 +2,6 @@ package io.ringkv.cli.command.invocation;
 
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.TerminalEscaper;
-import io.ringkv.client.Credentials;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.Tls;
 import io.ringkv.hashing.Slots;
@@ -11,6 +10,7 @@ import io.ringkv.options.ConnectionOptions;
 import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Address;
+import io.ringkv.transport.tls.ClientTls;
 
 import org.jspecify.annotations.Nullable;
 
@@ -137,14 +137,15 @@ public abstract class CommonOptions {
         return Integer.parseInt(given);
     }
 
-    /** Returns the user and the password; null if neither is given. */
-    public final @Nullable Credentials credentials() {
-        return connection.credentials(streams.env());
+    /** Returns the request that logs in; null without credentials. */
+    public final @Nullable Request login() {
+        return connection.login(streams.env());
     }
 
-    /** Returns the TLS configuration; null for plaintext. */
-    public final @Nullable Tls tls() {
-        return connection.tls(streams.env());
+    /** Returns the TLS context; null for plaintext. */
+    public final @Nullable ClientTls tls() {
+        Tls tls = connection.tls(streams.env());
+        return tls == null ? null : tls.protection();
     }
 
     /** Returns a client of the Java library, for commands that send many requests at once. */

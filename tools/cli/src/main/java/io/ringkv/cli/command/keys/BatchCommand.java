@@ -63,7 +63,7 @@ public final class BatchCommand implements Callable<Integer> {
     public Integer call() {
         Request batch = batch();
         try (ClusterClient cluster = ClusterClient.of(options())) {
-            Reply reply = ClusterClient.throwIfError(cluster.send(batch));
+            Reply reply = cluster.sendChecked(batch);
             new ReplyWriter(options().streams().out(), options().context().stdoutIsTerminal())
                     .write(batch, reply, options().output(OutputFormat.table));
             return ExitCode.of(reply);

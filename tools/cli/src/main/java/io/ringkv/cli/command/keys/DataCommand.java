@@ -73,7 +73,7 @@ public abstract class DataCommand implements Callable<Integer> {
         try (InterruptHook interruption =
                 new InterruptHook(() -> options().printMessage(message))) {
             Objects.requireNonNull(interruption);
-            return ClusterClient.throwIfError(cluster.send(request));
+            return cluster.sendChecked(request);
         }
     }
 

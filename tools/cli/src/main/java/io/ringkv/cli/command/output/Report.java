@@ -1,5 +1,7 @@
 package io.ringkv.cli.command.output;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,6 +78,11 @@ public final class Report {
 
     List<List<Object>> rows() {
         return rows;
+    }
+
+    /** Returns the text, or the placeholder for a field that a reply lacks. */
+    public static String orDash(@Nullable String text) {
+        return text == null ? "-" : text;
     }
 
     /** Returns a number if the text is a short integer, else the text. */

@@ -3,6 +3,7 @@ package io.ringkv.cli.command.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.ClusterClients;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Address;
@@ -22,7 +23,7 @@ class DoctorChecksTest {
     private static final long NOW = 1_700_000_000_000L;
 
     private final ClusterClient cluster =
-            new ClusterClient(List.of(new Address("127.0.0.1", 1)), Duration.ofSeconds(1));
+            ClusterClients.of(new Address("127.0.0.1", 1), Duration.ofSeconds(1));
     private final DoctorChecks checks = new DoctorChecks(cluster);
 
     @AfterEach

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.cli.command.KvCommands;
 import io.ringkv.cli.command.cluster.ClusterClient;
+import io.ringkv.cli.command.cluster.ClusterClients;
 import io.ringkv.cli.command.invocation.NoInput;
 import io.ringkv.cli.command.invocation.Prompter;
 import io.ringkv.cli.command.invocation.Streams;
@@ -55,8 +56,7 @@ class LineRunnerTest {
     @Test
     void aPipeGetsNoMessageInPlaceOfAMissingValue() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.notFound());
-                ClusterClient cluster =
-                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster = ClusterClients.of(node.address(), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             runner.runLine(line("get nokey"), stdout, true);
@@ -90,7 +90,7 @@ class LineRunnerTest {
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
                         request -> request.verb() == Verb.STATUS ? status : Reply.ok());
                 ClusterClient cluster =
-                        new ClusterClient(List.of(coordinator.address()), Duration.ofSeconds(5))) {
+                        ClusterClients.of(coordinator.address(), Duration.ofSeconds(5))) {
             List<String> common = List.of("--server=" + coordinator.address());
             LineSource shell =
                     new LineSource(new NoInput("a test"), common, prompter, false, List::of);
@@ -114,8 +114,7 @@ class LineRunnerTest {
     @Test
     void theMissingBytesOfABlockAreCounted() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok());
-                ClusterClient cluster =
-                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster = ClusterClients.of(node.address(), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             assertThat(runner.runLine(line("put --length=5 k"), stdout, false)).isFalse();
@@ -130,8 +129,7 @@ class LineRunnerTest {
     @Test
     void aBatchIsSentOnceItsLastLineArrives() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(request -> Reply.ok());
-                ClusterClient cluster =
-                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster = ClusterClients.of(node.address(), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             runner.runLine(line("BATCH --count=2"), stdout, false);
@@ -151,8 +149,7 @@ class LineRunnerTest {
     void aPipeGetsExactlyTheBytesOfAValue() throws IOException {
         Reply value = Reply.value("abc".getBytes(UTF_8));
         try (ScriptedServer node = ScriptedServer.node(request -> value);
-                ClusterClient cluster =
-                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster = ClusterClients.of(node.address(), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             runner.runLine(line("get k"), stdout, true);
@@ -182,8 +179,7 @@ class LineRunnerTest {
             return Reply.error(ErrorCode.UNAVAILABLE, "its primary is changing");
         };
         try (ScriptedServer node = ScriptedServer.node(handler::apply);
-                ClusterClient cluster =
-                        new ClusterClient(List.of(node.address()), Duration.ofSeconds(5))) {
+                ClusterClient cluster = ClusterClients.of(node.address(), Duration.ofSeconds(5))) {
             LineRunner runner =
                     new LineRunner(cluster, streams, OutputFormat.table, source, new KvCommands());
             runner.runLine(line("PUT k old"), stdout, false);

@@ -52,7 +52,7 @@ public final class AofLoad {
         this.client = client;
         timeout = LoadRequests.outlastingAFailover(options.requestTimeout());
         try (ClusterClient cluster = ClusterClient.of(options)) {
-            limits = LargeValues.smallestLimits(cluster, options.requestTimeout());
+            limits = LargeValues.smallestLimits(cluster);
         }
         ownership = redisOptions.amongOthers()
                 ? LoggedCommands.Ownership.NONE

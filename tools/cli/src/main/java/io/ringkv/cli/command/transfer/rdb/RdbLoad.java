@@ -41,7 +41,7 @@ public final class RdbLoad {
         this.options = options;
         this.isPartial = isPartial;
         try (ClusterClient cluster = ClusterClient.of(options)) {
-            limits = LargeValues.smallestLimits(cluster, options.requestTimeout());
+            limits = LargeValues.smallestLimits(cluster);
         }
     }
 

@@ -20,9 +20,7 @@ public record Destination(String cluster, int database, Limits limits) {
     public static Destination of(CommonOptions options, int database) {
         try (ClusterClient cluster = ClusterClient.of(options)) {
             return new Destination(
-                    cluster.view().clusterId(),
-                    database,
-                    LargeValues.smallestLimits(cluster, options.requestTimeout()));
+                    cluster.view().clusterId(), database, LargeValues.smallestLimits(cluster));
         }
     }
 
