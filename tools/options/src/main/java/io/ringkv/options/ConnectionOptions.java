@@ -106,10 +106,9 @@ public final class ConnectionOptions {
 
     /** Returns the servers from the option, or else from the environment. */
     public List<Address> servers(Map<String, String> environment) {
-        String given = server;
         String variable = WhiteSpace.strip(environment.getOrDefault("KV_SERVER", ""));
         // Compose files may set the variable to an empty string, which counts as unset.
-        String text = given != null ? given : variable.isEmpty() ? SERVER_DEFAULT : variable;
+        String text = server != null ? server : variable.isEmpty() ? SERVER_DEFAULT : variable;
         try {
             return Arrays.stream(text.split(",", -1))
                     .map(WhiteSpace::strip)
@@ -117,7 +116,7 @@ public final class ConnectionOptions {
                     .toList();
         } catch (IllegalArgumentException e) {
             throw CommandException.usage(
-                    (given == null ? "KV_SERVER: " : "--server: ") + e.getMessage());
+                    (server == null ? "KV_SERVER: " : "--server: ") + e.getMessage());
         }
     }
 

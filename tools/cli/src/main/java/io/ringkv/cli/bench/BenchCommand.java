@@ -27,7 +27,6 @@ import java.io.UncheckedIOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
@@ -81,8 +80,7 @@ public final class BenchCommand extends InspectCommand {
             await(ended);
         };
         try (RingKvClient client = options().connect("kv-bench", servers(view));
-                InterruptHook interruption = new InterruptHook(onInterrupt)) {
-            Objects.requireNonNull(interruption);
+                InterruptHook ignored = new InterruptHook(onInterrupt)) {
             return run(client.database(options().database()));
         } finally {
             ended.countDown();

@@ -19,7 +19,6 @@ final class BenchOptions {
     private static final int KEYS_MAX = 50_000_000;
     private static final int RATE_MAX = 10_000_000;
     private static final String VALUE_BYTES = "--value-bytes";
-    private static final String RANGE_SEPARATOR = "..";
 
     @Option(
             names = "--duration",
@@ -108,10 +107,7 @@ final class BenchOptions {
     }
 
     private int valueBytesMax() {
-        return Integer.parseInt(valueBytes.substring(
-                valueBytes.contains(RANGE_SEPARATOR)
-                        ? valueBytes.indexOf(RANGE_SEPARATOR) + RANGE_SEPARATOR.length()
-                        : 0));
+        return Integer.parseInt(valueBytes.substring(valueBytes.lastIndexOf('.') + 1));
     }
 
     Duration duration() {
@@ -132,8 +128,7 @@ final class BenchOptions {
 
     /** Returns the request rate per second, or {@link LoadGenerator#CLOSED_LOOP}. */
     int rate() {
-        Integer perSecond = rate;
-        return perSecond == null ? LoadGenerator.CLOSED_LOOP : perSecond;
+        return rate == null ? LoadGenerator.CLOSED_LOOP : rate;
     }
 
     RequestMix mix(int database) {

@@ -49,7 +49,6 @@ import io.ringkv.cli.command.transfer.bulk.ScanCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,11 +128,7 @@ final class CommandGroups {
 
     /** Returns the commands in help order. */
     static List<Class<?>> all() {
-        List<Class<?>> all = new ArrayList<>();
-        for (Group group : GROUPS) {
-            all.addAll(group.commands);
-        }
-        return all;
+        return GROUPS.stream().flatMap(group -> group.commands.stream()).toList();
     }
 
     /** Makes the help of {@code kv} itself show the groups, and the common options after them. */

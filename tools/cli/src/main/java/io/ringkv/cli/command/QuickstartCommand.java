@@ -2,10 +2,10 @@ package io.ringkv.cli.command;
 
 import io.ringkv.cli.command.cluster.ServerCache;
 import io.ringkv.cli.command.invocation.Bounds;
-import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.Confirmation;
 import io.ringkv.cli.command.invocation.Prompter;
 import io.ringkv.cli.command.invocation.Streams;
+import io.ringkv.cli.command.invocation.Subcommand;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.quickstart.LocalStatus;
 import io.ringkv.cli.quickstart.Quickstart;
@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -28,13 +27,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 
 /** {@code kv quickstart}: runs a cluster on this machine, without prompts. */
 @Command(
         name = "quickstart",
-        mixinStandardHelpOptions = true,
         description =
                 "Starts a cluster on this machine, and shows that a write survives a node failure.",
         footer = {
@@ -45,7 +41,7 @@ import java.util.concurrent.Callable;
             "stop     Stops the servers; their data stays.",
             "clean    Removes the data of a stopped cluster."
         })
-final class QuickstartCommand implements Callable<Integer> {
+final class QuickstartCommand extends Subcommand {
     enum Action {
         start,
         demo,
@@ -53,9 +49,6 @@ final class QuickstartCommand implements Callable<Integer> {
         status,
         clean
     }
-
-    @ParentCommand
-    private @Nullable CommonOptions options;
 
     @Parameters(
             arity = "0..1",
@@ -123,19 +116,17 @@ final class QuickstartCommand implements Callable<Integer> {
             throw CommandException.usage("--dir=" + dir
                     + " is a file; give a directory; start creates it if it is " + "missing");
         }
-        CommonOptions common = Objects.requireNonNull(options);
-        Streams streams = common.streams();
+        Streams streams = options().streams();
         Quickstart quickstart = new Quickstart(dir, streams.out());
-        Action given = action;
-        if (given == null) {
+        if (action == null) {
             int startExitCode = start(quickstart);
             return startExitCode == 0 ? quickstart.demo() : startExitCode;
         }
-        return switch (given) {
+        return switch (action) {
             case start -> start(quickstart);
             case demo -> quickstart.demo();
             case stop -> quickstart.stop();
-            case status -> status(quickstart, common);
+            case status -> status(quickstart);
             case clean -> clean(quickstart, streams);
         };
     }
@@ -185,18 +176,15 @@ final class QuickstartCommand implements Callable<Integer> {
     }
 
     private int firstPort() {
-        Integer given = basePort;
-        return given == null ? Address.FIRST_PORT : given;
+        return basePort == null ? Address.FIRST_PORT : basePort;
     }
 
     private int wantedNodes() {
-        Integer given = nodes;
-        return given == null ? 3 : given;
+        return nodes == null ? 3 : nodes;
     }
 
     private int wantedCoordinators() {
-        Integer given = coordinators;
-        return given == null ? 1 : given;
+        return coordinators == null ? 1 : coordinators;
     }
 
     private int start(Quickstart quickstart) throws IOException {
@@ -243,10 +231,10 @@ final class QuickstartCommand implements Callable<Integer> {
         }
     }
 
-    private static int status(Quickstart quickstart, CommonOptions common) throws IOException {
+    private int status(Quickstart quickstart) throws IOException {
         LocalStatus status = quickstart.status();
-        new LocalStatusWriter(common.streams().out())
-                .write(status, common.output(OutputFormat.table));
+        new LocalStatusWriter(options().streams().out())
+                .write(status, options().output(OutputFormat.table));
         return status.health().exitCode();
     }
 

@@ -66,19 +66,18 @@ public final class CoordinatorsCommand extends InspectCommand {
 
     @Override
     public int inspect(ClusterClient cluster) {
-        String given = coordinator;
-        if (action == Action.list && given != null) {
-            throw CommandException.usage(
-                    "list takes no coordinator, so '" + given + "' does nothing; leave it out");
+        if (action == Action.list && coordinator != null) {
+            throw CommandException.usage("list takes no coordinator, so '" + coordinator
+                    + "' does nothing; leave it out");
         }
-        if (action != Action.list && given == null) {
+        if (action != Action.list && coordinator == null) {
             throw CommandException.usage(
                     action + " needs a coordinator, and none is named; write: kv coordinators "
                             + (action == Action.add ? "add c2=10.0.0.2:5000" : "remove c2"));
         }
-        if (given != null) {
+        if (coordinator != null) {
             warnOfEvenCount(cluster.sendChecked(
-                    action == Action.add ? addRequest(given) : removeRequest(given)));
+                    action == Action.add ? addRequest(coordinator) : removeRequest(coordinator)));
         }
         Reply listed = cluster.sendChecked(Request.of(Verb.LIST_COORDINATORS));
         write(list(listed));

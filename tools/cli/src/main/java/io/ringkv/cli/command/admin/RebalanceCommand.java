@@ -111,16 +111,15 @@ public final class RebalanceCommand extends InspectCommand {
     }
 
     private void addPrimaryRegion(Request.Builder request) {
-        String region = primaryRegion;
-        if (region == null) {
+        if (primaryRegion == null) {
             return;
         }
         Bounds.text(
                 "--primary-region",
-                region,
+                primaryRegion,
                 "[A-Za-z0-9._-]{1,64}",
                 "a name of letters, digits and . _ -");
-        addPlacement(request, io.ringkv.protocol.Option.PRIMARY_REGION, region);
+        addPlacement(request, io.ringkv.protocol.Option.PRIMARY_REGION, primaryRegion);
     }
 
     private void addPlacement(
@@ -146,16 +145,15 @@ public final class RebalanceCommand extends InspectCommand {
 
     /** Returns the limit in bytes per second: 0 for no limit, -1 without the option. */
     private long throttle() {
-        String text = throttle;
-        if (text == null) {
+        if (throttle == null) {
             return -1;
         }
-        long rate = text.equals("unlimited") ? 0 : Sizes.bytes(text.replaceAll("/s$", ""));
+        long rate = throttle.equals("unlimited") ? 0 : Sizes.bytes(throttle.replaceAll("/s$", ""));
         if (rate < 0) {
-            throw CommandException.usage(
-                    "--throttle=" + text + " is not a size with its unit: up to nine digits and "
-                            + "B, KB, MB, GB, KiB, MiB or GiB; write --throttle=50MB/s, or "
-                            + "unlimited");
+            throw CommandException.usage("--throttle=" + throttle
+                    + " is not a size with its unit: up to nine digits and "
+                    + "B, KB, MB, GB, KiB, MiB or GiB; write --throttle=50MB/s, or "
+                    + "unlimited");
         }
         if (action == Action.pause || action == Action.cancel || action == Action.status) {
             throw CommandException.usage(

@@ -40,24 +40,22 @@ final class WhatIfOptions {
             throw CommandException.usage("--weight and --zone need a node; add --node=n2");
         }
         Bounds.node(node);
-        Integer newWeight = weight;
-        String newZone = zone;
-        if (newWeight == null && newZone == null) {
+        if (weight == null && zone == null) {
             throw CommandException.usage(
                     "--node=" + node + " needs a weight or a zone; add --weight=2 or --zone=b");
         }
         plan.option(io.ringkv.protocol.Option.NODE, node);
-        if (newWeight != null) {
-            Bounds.number("--weight", newWeight, 1, 100);
-            plan.option(io.ringkv.protocol.Option.WEIGHT, newWeight);
+        if (weight != null) {
+            Bounds.number("--weight", weight, 1, 100);
+            plan.option(io.ringkv.protocol.Option.WEIGHT, weight);
         }
-        if (newZone != null) {
+        if (zone != null) {
             Bounds.text(
                     "--zone",
-                    newZone,
+                    zone,
                     "[A-Za-z0-9._:/=-]{0,128}",
                     "a name of letters, digits and . _ : / = -");
-            plan.option(io.ringkv.protocol.Option.ZONE, newZone);
+            plan.option(io.ringkv.protocol.Option.ZONE, zone);
         }
     }
 }

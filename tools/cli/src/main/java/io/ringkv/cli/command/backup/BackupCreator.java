@@ -132,9 +132,8 @@ final class BackupCreator {
             LongConsumer progress)
             throws IOException {
         try (writer;
-                InterruptHook interruption = new InterruptHook(() -> interrupted(writer));
+                InterruptHook ignored = new InterruptHook(() -> interrupted(writer));
                 BackupSnapshot snapshot = snapshots.get()) {
-            Objects.requireNonNull(interruption);
             for (BackupSnapshot.Page page = snapshot.next(); page != null; page = snapshot.next()) {
                 writer.add(page);
                 progress.accept(writer.keys());

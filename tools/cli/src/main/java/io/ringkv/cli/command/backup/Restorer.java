@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -61,9 +60,8 @@ final class Restorer {
     /** Returns the number of keys that the cluster has refused. Each was named, and all others are written. */
     long write() {
         try (RingKvClient client = ClusterClient.connect(options, "kv-restore");
-                InterruptHook interruption = new InterruptHook(
+                InterruptHook ignored = new InterruptHook(
                         () -> options.printMessage("interrupted; " + retryHint))) {
-            Objects.requireNonNull(interruption);
             RestoreWriter writer = new RestoreWriter(options, client, scope);
             backup.forEach(scope::hasDatabase, writer);
             return writer.finish();

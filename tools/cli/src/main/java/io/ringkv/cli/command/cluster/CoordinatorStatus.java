@@ -99,9 +99,8 @@ public record CoordinatorStatus(
 
     /** Sends a request to the coordinator that replied, and throws if the reply is an error. */
     public Reply sendChecked(ClusterClient cluster, Request request) {
-        Address named = coordinator;
-        return named == null
+        return coordinator == null
                 ? cluster.sendToCoordinator(request)
-                : cluster.sendChecked(request, named);
+                : cluster.sendChecked(request, coordinator);
     }
 }

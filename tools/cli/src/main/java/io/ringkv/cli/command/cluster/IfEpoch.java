@@ -20,10 +20,7 @@ public final class IfEpoch {
     private @Nullable String epoch;
 
     public Request.Builder addedTo(Request.Builder change) {
-        String planned = epoch;
-        Bounds.text("--if-epoch", planned, "[0-9]{1,18}", "the epoch that a plan named, a number");
-        return planned == null
-                ? change
-                : change.option(io.ringkv.protocol.Option.IF_EPOCH, planned);
+        Bounds.text("--if-epoch", epoch, "[0-9]{1,18}", "the epoch that a plan named, a number");
+        return epoch == null ? change : change.option(io.ringkv.protocol.Option.IF_EPOCH, epoch);
     }
 }

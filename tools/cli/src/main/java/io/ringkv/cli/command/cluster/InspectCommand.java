@@ -1,29 +1,13 @@
 package io.ringkv.cli.command.cluster;
 
-import io.ringkv.cli.command.invocation.CommonOptions;
+import io.ringkv.cli.command.invocation.Subcommand;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.Report;
 import io.ringkv.cli.command.output.ReportWriter;
 import io.ringkv.cli.command.output.TerminalWords;
 
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.ParentCommand;
-
-import java.util.Objects;
-import java.util.concurrent.Callable;
-
 /** A command that inspects the cluster and writes a {@link Report}. */
-@Command(mixinStandardHelpOptions = true)
-public abstract class InspectCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable CommonOptions options;
-
-    public final CommonOptions options() {
-        return Objects.requireNonNull(options);
-    }
-
+public abstract class InspectCommand extends Subcommand {
     public final void write(Report report) {
         Report shown = options().isForPerson() ? TerminalWords.applyTo(report) : report;
         new ReportWriter(options().streams().out()).write(shown, format());

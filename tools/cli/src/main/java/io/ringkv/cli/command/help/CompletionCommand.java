@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.help;
 
-import io.ringkv.cli.command.invocation.CommonOptions;
+import io.ringkv.cli.command.invocation.Subcommand;
 import io.ringkv.options.ExitCode;
 
 import org.jspecify.annotations.Nullable;
@@ -8,16 +8,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 import java.util.Objects;
-import java.util.concurrent.Callable;
 
 /** {@code kv completion}: writes a shell completion script for the commands and options of this build. */
 @Command(
         name = "completion",
-        mixinStandardHelpOptions = true,
         description = "Writes a completion script for bash, zsh, fish or PowerShell.",
         footer = {
             "",
@@ -26,16 +23,13 @@ import java.util.concurrent.Callable;
             "fish:        kv completion fish | source",
             "PowerShell:  kv completion powershell | Out-String | Invoke-Expression"
         })
-public final class CompletionCommand implements Callable<Integer> {
+public final class CompletionCommand extends Subcommand {
     enum Target {
         bash,
         zsh,
         fish,
         powershell
     }
-
-    @ParentCommand
-    private @Nullable CommonOptions options;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -54,7 +48,7 @@ public final class CompletionCommand implements Callable<Integer> {
             case fish -> CompletionScripts.fish(table);
             case powershell -> CompletionScripts.powershell(table);
         };
-        Objects.requireNonNull(options).streams().out().print(script);
+        options().streams().out().print(script);
         return ExitCode.OK;
     }
 }

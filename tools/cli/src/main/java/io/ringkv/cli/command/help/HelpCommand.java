@@ -1,6 +1,6 @@
 package io.ringkv.cli.command.help;
 
-import io.ringkv.cli.command.invocation.CommonOptions;
+import io.ringkv.cli.command.invocation.Subcommand;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.Verb;
@@ -13,28 +13,22 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** {@code kv help}: explains a command's options, or a verb's syntax, reply and example. It contacts no server. */
 @Command(
         name = HelpCommand.NAME,
-        mixinStandardHelpOptions = true,
         description = "Explains a command of kv, or a verb of the text protocol, without a server.",
         footer = {"", "Example: kv help put"})
-public final class HelpCommand implements Callable<Integer> {
+public final class HelpCommand extends Subcommand {
     static final String NAME = "help";
     static final String ALL = "all";
-
-    @ParentCommand
-    private @Nullable CommonOptions options;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -49,7 +43,7 @@ public final class HelpCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommandLine parent = Objects.requireNonNull(spec).parent().commandLine();
-        PrintStream out = Objects.requireNonNull(options).streams().out();
+        PrintStream out = options().streams().out();
         String topic = name;
         if (topic == null) {
             out.print(parent.getUsageMessage());

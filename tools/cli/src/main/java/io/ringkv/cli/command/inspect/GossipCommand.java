@@ -46,10 +46,9 @@ public final class GossipCommand extends InspectCommand {
 
     @Override
     public int inspect(ClusterClient cluster) {
-        String id = node;
-        if (id != null) {
-            Bounds.node(id);
-            Servers.Server named = Servers.node(cluster, id);
+        if (node != null) {
+            Bounds.node(node);
+            Servers.Server named = Servers.node(cluster, node);
             write(report(named.name(), table(cluster, named)));
             return ExitCode.OK;
         }

@@ -64,10 +64,9 @@ public final class LogLevelCommand extends InspectCommand {
     public int inspect(ClusterClient cluster) {
         Bounds.text("--logger", logger, "[A-Za-z0-9_.$]+", "a package, a class, or root");
         Bounds.text("--node", node, "[A-Za-z0-9._-]{1,64}", "an id as kv nodes lists them");
-        String nodeId = node;
-        List<Servers.Server> servers = nodeId == null
+        List<Servers.Server> servers = node == null
                 ? Servers.all(cluster, options().servers())
-                : List.of(Servers.node(cluster, nodeId));
+                : List.of(Servers.node(cluster, node));
         Report report = new Report("servers", List.of("server", "logger", "old", "new"));
         List<KvException> failures = new ArrayList<>();
         for (Servers.Server server : servers) {
@@ -98,9 +97,8 @@ public final class LogLevelCommand extends InspectCommand {
 
     private Request request() {
         Request.Builder request = Request.builder(Verb.LOG_LEVEL);
-        String given = logger;
-        if (given != null) {
-            request.argument(given);
+        if (logger != null) {
+            request.argument(logger);
         }
         return request.argument(level.name()).build();
     }

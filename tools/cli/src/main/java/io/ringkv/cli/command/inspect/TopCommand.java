@@ -87,10 +87,9 @@ public final class TopCommand extends InspectCommand {
     }
 
     private int updateCount(boolean live) {
-        Integer given = count;
-        if (given != null) {
-            Bounds.number("--count", given, 1, COUNT_MAX);
-            return given;
+        if (count != null) {
+            Bounds.number("--count", count, 1, COUNT_MAX);
+            return count;
         }
         return live ? COUNT_MAX : 1;
     }

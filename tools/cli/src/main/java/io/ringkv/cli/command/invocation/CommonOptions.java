@@ -68,8 +68,7 @@ public abstract class CommonOptions {
 
     /** Returns the format of {@code --output}, or the given one if the option is absent. */
     public final OutputFormat output(OutputFormat orElse) {
-        OutputFormat given = output;
-        return given == null ? orElse : given;
+        return output == null ? orElse : output;
     }
 
     /** Whether the output is for a person, and so may change between releases. A pipe or {@code --output} keeps it stable. */
@@ -125,16 +124,15 @@ public abstract class CommonOptions {
 
     /** Returns the selected database. */
     public final int database() {
-        String given = database;
-        if (given == null) {
+        if (database == null) {
             return 0;
         }
-        if (!given.matches("[0-9]{1,2}") || Integer.parseInt(given) >= Slots.DATABASES) {
+        if (!database.matches("[0-9]{1,2}") || Integer.parseInt(database) >= Slots.DATABASES) {
             throw CommandException.usage(
-                    DATABASE + "=" + given + " is not a database number from 0 to "
+                    DATABASE + "=" + database + " is not a database number from 0 to "
                             + (Slots.DATABASES - 1) + "; write " + DATABASE + "=1");
         }
-        return Integer.parseInt(given);
+        return Integer.parseInt(database);
     }
 
     /** Returns the request that logs in; null without credentials. */

@@ -69,8 +69,7 @@ public final class Confirmation {
     }
 
     private void ask(String effect, String declinedMessage) {
-        String answer = prompter.prompt(effect + ". Continue? [y/N] ");
-        if (answer == null || !(answer.startsWith("y") || answer.startsWith("Y"))) {
+        if (!prompter.confirms(effect + ". Continue?")) {
             throw new CommandException(ExitCode.NOT_FOUND, declinedMessage);
         }
     }

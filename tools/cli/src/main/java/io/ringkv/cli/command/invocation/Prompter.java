@@ -13,6 +13,12 @@ public interface Prompter {
     @Nullable
     String prompt(String question);
 
+    /** Asks a yes-or-no question. No answer means no. */
+    default boolean confirms(String question) {
+        String answer = prompt(question + " [y/N] ");
+        return answer != null && (answer.startsWith("y") || answer.startsWith("Y"));
+    }
+
     static Prompter at(Streams streams) {
         return new Prompter() {
             @Override

@@ -3,7 +3,7 @@ package io.ringkv.cli.command.keys;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.cli.command.cluster.ClusterClient;
-import io.ringkv.cli.command.invocation.CommonOptions;
+import io.ringkv.cli.command.invocation.Subcommand;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.ReplyWriter;
 import io.ringkv.options.CommandException;
@@ -16,23 +16,17 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.redis.RedisCommands;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 
 /** {@code kv batch}: executes several requests atomically. */
 @Command(
         name = "batch",
-        mixinStandardHelpOptions = true,
         description = "Executes several requests atomically.",
         footer = {
             "",
@@ -42,10 +36,7 @@ import java.util.concurrent.Callable;
             "",
             "Example: kv batch 'PUT --if=absent {user:1}mail a@b.c' 'INCR {user:1}changes'"
         })
-public final class BatchCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable CommonOptions options;
-
+public final class BatchCommand extends Subcommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "REQUEST",
@@ -54,10 +45,6 @@ public final class BatchCommand implements Callable<Integer> {
 
     @Option(names = "--each", description = "A failed request does not abort the others.")
     private boolean each;
-
-    private CommonOptions options() {
-        return Objects.requireNonNull(options);
-    }
 
     @Override
     public Integer call() {

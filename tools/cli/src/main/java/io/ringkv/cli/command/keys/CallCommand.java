@@ -2,6 +2,7 @@ package io.ringkv.cli.command.keys;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.CommonOptions;
+import io.ringkv.cli.command.invocation.Subcommand;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.ReplyWriter;
 import io.ringkv.options.CommandException;
@@ -11,22 +12,16 @@ import io.ringkv.protocol.Request;
 import io.ringkv.redis.call.CallReplies;
 import io.ringkv.redis.call.ClientCall;
 
-import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 
 /** {@code kv call}: runs a Redis command. */
 @Command(
         name = CallCommand.NAME,
-        mixinStandardHelpOptions = true,
         description = "Runs a Redis command.",
         footer = {
             "",
@@ -37,11 +32,8 @@ import java.util.concurrent.Callable;
             "",
             "Example: kv call EXPIRE user:alice 60"
         })
-public final class CallCommand implements Callable<Integer> {
+public final class CallCommand extends Subcommand {
     public static final String NAME = "call";
-
-    @ParentCommand
-    private @Nullable CommonOptions options;
 
     @Parameters(
             arity = "1..*",
@@ -51,12 +43,11 @@ public final class CallCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        CommonOptions common = Objects.requireNonNull(options);
         if (!MessageFeed.subscribes(words.get(0))) {
-            return run(common, request(utf8(words)));
+            return run(options(), request(utf8(words)));
         }
-        try (ClusterClient cluster = ClusterClient.of(common)) {
-            feed(common).run(cluster, utf8(words));
+        try (ClusterClient cluster = ClusterClient.of(options())) {
+            feed(options()).run(cluster, utf8(words));
             return ExitCode.OK;
         }
     }

@@ -1,9 +1,9 @@
 package io.ringkv.cli.command.keys;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
-import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.InterruptHook;
 import io.ringkv.cli.command.invocation.Streams;
+import io.ringkv.cli.command.invocation.Subcommand;
 import io.ringkv.cli.command.output.OutputFormat;
 import io.ringkv.cli.command.output.ReplyWriter;
 import io.ringkv.cli.command.output.TerminalEscaper;
@@ -14,28 +14,14 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
 
 /** A single-key command. It sends one request, prints the reply, and derives the exit code from the reply's status. */
-@Command(mixinStandardHelpOptions = true)
-public abstract class DataCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable CommonOptions options;
-
+public abstract class DataCommand extends Subcommand {
     @Mixin
     private KeyOptions keyOptions = new KeyOptions();
-
-    final CommonOptions options() {
-        return Objects.requireNonNull(options);
-    }
 
     final KeyOptions keyOptions() {
         return keyOptions;
@@ -70,9 +56,7 @@ public abstract class DataCommand implements Callable<Integer> {
     private Reply send(ClusterClient cluster, Request request) {
         boolean write = request.verb().supports(Option.REQUEST_ID);
         String message = "interrupted" + (write ? "; the write may have been applied" : "");
-        try (InterruptHook interruption =
-                new InterruptHook(() -> options().printMessage(message))) {
-            Objects.requireNonNull(interruption);
+        try (InterruptHook ignored = new InterruptHook(() -> options().printMessage(message))) {
             return cluster.sendChecked(request);
         }
     }

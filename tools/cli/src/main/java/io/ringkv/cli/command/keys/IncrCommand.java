@@ -33,10 +33,9 @@ public final class IncrCommand extends DataCommand {
     @Override
     Request request() {
         Request.Builder request = flags.apply(keyOptions().request(Verb.INCR));
-        String given = by;
-        if (given != null) {
-            refuseMalformed(given);
-            request.option(io.ringkv.protocol.Option.BY, given);
+        if (by != null) {
+            refuseMalformed(by);
+            request.option(io.ringkv.protocol.Option.BY, by);
         }
         return request.build();
     }

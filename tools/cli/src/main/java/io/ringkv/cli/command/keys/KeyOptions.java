@@ -34,18 +34,16 @@ final class KeyOptions {
 
     Request.Builder request(Verb verb) {
         Request.Builder request = Request.builder(verb);
-        String given = level;
-        if (given != null) {
-            set(request, Option.LEVEL, given);
-        }
-        String traced = trace;
-        if (traced != null) {
-            set(request, Option.TRACE, traced);
-        }
+        set(request, Option.LEVEL, level);
+        set(request, Option.TRACE, trace);
         return request.argument(key);
     }
 
-    static void set(Request.Builder request, Option option, String value) {
+    /** @param value null if the option is not given */
+    static void set(Request.Builder request, Option option, @Nullable String value) {
+        if (value == null) {
+            return;
+        }
         if (!option.kind().accepts(value)) {
             throw invalidValue(option, value, option.kind().expectation());
         }

@@ -45,9 +45,8 @@ public final class PutCommand extends DataCommand {
     @Override
     Request request() {
         Request.Builder request = flags.apply(keyOptions().request(Verb.PUT));
-        String time = timeToLive;
-        if (time != null) {
-            TimeToLive.set(request, time, "--ttl=" + time, "write --ttl=30s");
+        if (timeToLive != null) {
+            TimeToLive.set(request, timeToLive, "--ttl=" + timeToLive, "write --ttl=30s");
         }
         return request.value(value.bytes(source, options().streams().in())).build();
     }

@@ -49,8 +49,7 @@ public final class ValueOptions {
     }
 
     private String name() {
-        CommandSpec spec = command;
-        return spec == null ? "put" : spec.name();
+        return command == null ? "put" : command.name();
     }
 
     /** @param source the VALUE argument of {@code kv put}, or the TEXT of {@code kv append} */
@@ -152,15 +151,13 @@ public final class ValueOptions {
 
     private CommandException unreadable(String source, String why) {
         boolean stdin = source.equals("-");
-        return CommandException.usage(
-                "cannot read the value from " + (stdin ? "standard input" : source.substring(1))
-                        + ": " + why + "; nothing was written. "
-                        + (stdin
-                                ? "Pipe the value into kv; to store a bare -, use "
-                                        + name().toUpperCase(Locale.ROOT)
-                                        + " in capitals in the shell"
-                                : "Check the path; to store a value that begins with @, pipe it "
-                                        + "into kv " + name() + " KEY -, or use "
-                                        + protocolVerbHint()));
+        return CommandException.usage("cannot read the value from "
+                + (stdin ? "standard input" : source.substring(1))
+                + ": " + why + "; nothing was written. "
+                + (stdin
+                        ? "Pipe the value into kv; to store a bare -, use " + protocolVerbHint()
+                        : "Check the path; to store a value that begins with @, pipe it "
+                                + "into kv " + name() + " KEY -, or use "
+                                + protocolVerbHint()));
     }
 }

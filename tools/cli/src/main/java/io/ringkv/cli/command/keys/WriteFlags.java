@@ -23,14 +23,8 @@ final class WriteFlags {
     private @Nullable String requestId;
 
     Request.Builder apply(Request.Builder request) {
-        String given = condition;
-        if (given != null) {
-            KeyOptions.set(request, Option.IF, given);
-        }
-        String id = requestId;
-        if (id != null) {
-            KeyOptions.set(request, Option.REQUEST_ID, id);
-        }
+        KeyOptions.set(request, Option.IF, condition);
+        KeyOptions.set(request, Option.REQUEST_ID, requestId);
         return request;
     }
 }

@@ -46,12 +46,11 @@ public final class LineOptions {
 
     /** Runs the line of {@code --command}, or else {@link #runInput}. Returns the exit code. */
     public int run(CommonOptions options, Commands commands) {
-        String singleLine = line;
-        if (singleLine == null) {
+        if (line == null) {
             return runInput(options, commands);
         }
         try (ClusterClient cluster = ClusterClient.of(options)) {
-            byte[] bytes = (singleLine + "\n").getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
             return new LineRunner(
                             cluster,
                             options.streams(),

@@ -119,8 +119,7 @@ final class LineRunner {
      * missing.
      */
     long missingBlockBytes() {
-        AnnouncedBlocks blocks = pendingBlocks;
-        return blocks == null || ended ? 0 : blocks.missing();
+        return pendingBlocks == null || ended ? 0 : pendingBlocks.missing();
     }
 
     /** Drops the announced block, so that the next input is a new line. */

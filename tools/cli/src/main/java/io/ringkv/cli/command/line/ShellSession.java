@@ -6,6 +6,7 @@ import io.ringkv.cli.command.help.CompletionTable;
 import io.ringkv.cli.command.help.Help;
 import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.FailureMessage;
+import io.ringkv.cli.command.invocation.Prompter;
 import io.ringkv.cli.command.invocation.RunContext;
 import io.ringkv.cli.command.invocation.Streams;
 import io.ringkv.cli.command.keys.MessageFeed;
@@ -79,6 +80,8 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     /** The terminal of the line that is running. */
     private @Nullable Screen screen;
 
+    private final Prompter prompter = new ShellPrompter(() -> screen);
+
     private ShellSession(CommonOptions options, ClusterClient cluster, Commands commands) {
         this.options = options;
         this.streams = options.streams();
@@ -87,7 +90,7 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
                 cluster,
                 streams,
                 options.output(OutputFormat.table),
-                LineSource.shell(options, new ShellPrompter(() -> screen), () -> members),
+                LineSource.shell(options, prompter, () -> members),
                 commands);
         CommandSpec rootSpec =
                 commands.commandLine(streams, RunContext.standalone(streams)).getCommandSpec();
@@ -176,10 +179,10 @@ final class ShellSession implements Shell.Handler, AutoCloseable {
     /** Asks for confirmation before running pasted lines one by one, because they may be one multi-line value. */
     private Shell.State runPasted(String text, Screen terminal) {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
-        String answer = terminal.prompt(lines.size()
+        String question = lines.size()
                 + " lines were pasted, and each would run by itself; for a value of several "
-                + "lines use a file: put KEY @FILE. Run each? [y/N] ");
-        if (answer == null || !(answer.startsWith("y") || answer.startsWith("Y"))) {
+                + "lines use a file: put KEY @FILE. Run each?";
+        if (!prompter.confirms(question)) {
             streams.printMessage("nothing was run");
             return Shell.State.READY;
         }

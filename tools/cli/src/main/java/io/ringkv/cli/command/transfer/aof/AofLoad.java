@@ -28,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /** {@code kv load} of an append-only log. It reads all files once without writing, and then replays them. */
 public final class AofLoad {
@@ -89,9 +88,8 @@ public final class AofLoad {
         }
         TransferProgress progress = new TransferProgress(options, "loaded", UNIT);
         LeftOut leftOut = new LeftOut(progress::print, redisOptions.partial(), true);
-        try (InterruptHook interruption =
+        try (InterruptHook ignored =
                 new InterruptHook(() -> options.printMessage("interrupted; " + INCOMPLETE))) {
-            Objects.requireNonNull(interruption);
             replay(files, leftOut, progress);
         } catch (CommandException | KvException e) {
             throw FailureMessage.abort(e, INCOMPLETE);

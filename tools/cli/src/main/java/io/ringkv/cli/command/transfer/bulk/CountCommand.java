@@ -37,9 +37,7 @@ public final class CountCommand extends InspectCommand {
             keys = pages.count();
         }
         if (format().isMachineReadable()) {
-            Report report = new Report("counts", List.of("keys"));
-            report.row(keys);
-            write(report);
+            write(new Report("counts", List.of("keys")).row(keys));
         } else {
             options().streams().out().print(keys + "\n");
             options().streams().out().flush();

@@ -40,27 +40,24 @@ public final class DeleteAllCommand extends InspectCommand {
 
     @Override
     public int inspect(ClusterClient cluster) {
-        String given = prefix;
-        KeySelection.refuseEmpty("PREFIX", given);
+        KeySelection.refuseEmpty("PREFIX", prefix);
         int database = options().database();
         new Confirmation(options().context().prompter())
                 .require(
                         yes,
-                        given == null
+                        prefix == null
                                 ? "this deletes every key of database " + database
-                                : "this deletes every key that begins with " + given,
+                                : "this deletes every key that begins with " + prefix,
                         "nothing was deleted");
         Request.Builder request = Request.builder(Verb.DELETE_ALL)
                 .option(
                         io.ringkv.protocol.Option.TIMEOUT,
                         Math.max(1, options().requestTimeout().toMillis()) + "ms");
-        if (given != null) {
-            request.argument(given);
+        if (prefix != null) {
+            request.argument(prefix);
         }
         long deleted = cluster.sendChecked(request.build()).longField("deleted", 0);
-        Report report = new Report("deletes", List.of("deleted"));
-        report.row(deleted);
-        write(report);
+        write(new Report("deletes", List.of("deleted")).row(deleted));
         return ExitCode.OK;
     }
 }

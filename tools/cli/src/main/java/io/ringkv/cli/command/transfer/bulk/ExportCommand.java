@@ -29,7 +29,6 @@ import picocli.CommandLine.Mixin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -227,9 +226,8 @@ public final class ExportCommand extends InspectCommand {
             PageExporter exporter,
             TransferProgress transfer) {
         KeyPages pages = new KeyPages(cluster, scan, selection.cursor(), "--after ");
-        try (InterruptHook interruption = new InterruptHook(
+        try (InterruptHook ignored = new InterruptHook(
                 () -> options().printMessage("interrupted; " + pages.stopAndGetResumeHint()))) {
-            Objects.requireNonNull(interruption);
             pages.forEach(Long.MAX_VALUE, page -> {
                 exporter.write(options().database(), page);
                 transfer.show(pages.count());

@@ -2,8 +2,8 @@ package io.ringkv.cli.command.transfer.bulk;
 
 import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.invocation.Bounds;
-import io.ringkv.cli.command.invocation.CommonOptions;
 import io.ringkv.cli.command.invocation.InterruptHook;
+import io.ringkv.cli.command.invocation.Subcommand;
 import io.ringkv.cli.command.transfer.aof.AofFiles;
 import io.ringkv.cli.command.transfer.aof.AofLoad;
 import io.ringkv.cli.command.transfer.rdb.RdbLoad;
@@ -19,7 +19,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -27,13 +26,10 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 
 /** {@code kv load}: writes the keys of a file or a running Redis to the cluster, with pipelined requests. */
 @Command(
         name = "load",
-        mixinStandardHelpOptions = true,
         description =
                 "Writes the keys and values of a file or of a running Redis; existing keys are overwritten.",
         footer = {
@@ -60,10 +56,7 @@ import java.util.concurrent.Callable;
             "  kv load --from-redis localhost:6379 --live",
             "  kv load --from-redis localhost:6379/2 --database=2"
         })
-public final class LoadCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable CommonOptions options;
-
+public final class LoadCommand extends Subcommand {
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -92,10 +85,6 @@ public final class LoadCommand implements Callable<Integer> {
 
     @Mixin
     private RedisOptions redis = new RedisOptions();
-
-    private CommonOptions options() {
-        return Objects.requireNonNull(options);
-    }
 
     @Override
     public Integer call() {
@@ -197,9 +186,8 @@ public final class LoadCommand implements Callable<Integer> {
                 new EntryLoader(client, options().database(), options().requestTimeout(), progress);
         EntryFields fields =
                 new EntryFields(options().database(), ignoredFields, progress::warnOnce);
-        try (InterruptHook interruption = new InterruptHook(
+        try (InterruptHook ignored = new InterruptHook(
                 () -> options().printMessage("interrupted; " + progress.resumeHint()))) {
-            Objects.requireNonNull(interruption);
             switch (format()) {
                 case jsonl -> entries.load(new JsonEntries(in, fields), skip);
                 case csv -> entries.load(new CsvEntries(in, fields, progress::warnOnce), skip);

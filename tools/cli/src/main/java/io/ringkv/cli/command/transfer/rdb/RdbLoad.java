@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /** {@code kv load} of an RDB file. */
 public final class RdbLoad {
@@ -68,9 +67,8 @@ public final class RdbLoad {
     public void load(InputStream in, RingKvClient client) {
         TransferProgress progress = new TransferProgress(options, "loaded");
         LeftOut leftOut = new LeftOut(progress::print, isPartial, isChecked);
-        try (InterruptHook interruption =
+        try (InterruptHook ignored =
                 new InterruptHook(() -> options.printMessage("interrupted; " + SOME))) {
-            Objects.requireNonNull(interruption);
             SnapshotLoader loader = read(in, client, leftOut, progress);
             progress.end(loader.keys());
             if (loader.expired() > 0) {

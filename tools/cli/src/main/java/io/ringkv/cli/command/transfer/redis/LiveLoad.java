@@ -38,7 +38,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -148,9 +147,8 @@ final class LiveLoad {
         // This checks the permission for INFO, before Redis starts on a snapshot.
         replicas.offsets();
         try (replicas;
-                InterruptHook interruption =
+                InterruptHook ignored =
                         new InterruptHook(() -> print("interrupted; " + START_OVER))) {
-            Objects.requireNonNull(interruption);
             replicas.start(server -> replicaOf(server, client, limits, servers.size()));
             print("attached to " + servers.size()
                     + " Redis server(s) as a replica; waiting for the snapshot");

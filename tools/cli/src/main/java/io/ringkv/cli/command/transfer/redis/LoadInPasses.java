@@ -79,11 +79,9 @@ final class LoadInPasses {
 
     private boolean isAskedToFinish() {
         Prompter prompter = options.context().prompter();
-        String answer = prompter.isInteractive()
-                ? prompter.prompt("Stop every program that writes to " + address
-                        + ", then answer y for the last pass. [y/N] ")
-                : null;
-        return answer != null && (answer.startsWith("y") || answer.startsWith("Y"));
+        return prompter.isInteractive()
+                && prompter.confirms("Stop every program that writes to " + address
+                        + ", then answer y for the last pass.");
     }
 
     /** Finds what there is to copy, and fails on what cannot be copied. */

@@ -30,7 +30,6 @@ import io.ringkv.protocol.keys.KeyText;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -121,12 +120,11 @@ final class RedisLoad {
             try (CopiedKeys copied = CopiedKeys.open(destination.copiedKeysFile(
                             address, options.streams().env()));
                     RingKvClient client = ClusterClient.connect(options, "kv-load");
-                    InterruptHook interruption = new InterruptHook(() -> {
+                    InterruptHook ignored = new InterruptHook(() -> {
                         copied.flush();
                         options.printMessage("interrupted; "
                                 + resumeHint(redisOptions, written.get() + copied.added()));
                     })) {
-                Objects.requireNonNull(interruption);
                 Target target = new Target(
                         client.database(database),
                         LargeValues.timeout(

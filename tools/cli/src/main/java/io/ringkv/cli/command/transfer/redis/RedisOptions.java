@@ -149,30 +149,31 @@ public final class RedisOptions {
         } catch (IllegalArgumentException e) {
             throw CommandException.usage("--from-redis: " + e.getMessage());
         }
-        Path file = passwordFile;
         if (!address.password().isEmpty()) {
-            if (file != null) {
+            if (passwordFile != null) {
                 throw CommandException.usage("--from-redis has a password, and " + PASSWORD_FILE
                         + " names another one; leave one of the two out");
             }
             return address;
         }
         return address.withPassword(PasswordSource.read(
-                PASSWORD_FILE, file, PASSWORD_VARIABLE, options.streams().env()));
+                PASSWORD_FILE,
+                passwordFile,
+                PASSWORD_VARIABLE,
+                options.streams().env()));
     }
 
     /** Returns null for a connection without TLS. */
     @Nullable
     Tls tls(RedisAddress address) {
-        Path file = caFile;
         if (!address.secure()) {
-            if (file != null) {
+            if (caFile != null) {
                 throw CommandException.usage(CA_OPTION + " needs TLS; write --from-redis=rediss://"
                         + address + ", or leave it out");
             }
             return null;
         }
-        return file == null ? Tls.system() : TlsFiles.trusting(CA_OPTION, file);
+        return caFile == null ? Tls.system() : TlsFiles.trusting(CA_OPTION, caFile);
     }
 
     boolean isLive() {
@@ -188,8 +189,7 @@ public final class RedisOptions {
     }
 
     int passes() {
-        Integer given = passes;
-        return given == null ? PASSES : given;
+        return passes == null ? PASSES : passes;
     }
 
     boolean isFinal() {
