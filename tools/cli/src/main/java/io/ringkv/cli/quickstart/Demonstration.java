@@ -93,19 +93,15 @@ final class Demonstration {
 
     private void put(String key, String value) throws IOException {
         WriteOptions options = WriteOptions.DEFAULT.withTimeout(LocalCluster.TIMEOUT);
-        Written written =
-                LocalCluster.get(localCluster.client().put(bytes(key), bytes(value), options));
+        Written written = LocalCluster.get(localCluster.client().put(key, value, options));
         String acks = written.acks().isEmpty() ? "" : " acks=" + written.acks();
         log.accept("PUT " + key + "    OK v=" + written.version() + acks);
     }
 
     private void get(String key) throws IOException {
         ReadOptions options = ReadOptions.DEFAULT.withTimeout(LocalCluster.TIMEOUT);
-        Optional<Value> value = LocalCluster.get(localCluster.client().get(bytes(key), options));
+        Optional<Value> value = LocalCluster.get(
+                localCluster.client().get(key.getBytes(StandardCharsets.UTF_8), options));
         log.accept("GET " + key + "    " + value.map(Value::text).orElse("NOT_FOUND"));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

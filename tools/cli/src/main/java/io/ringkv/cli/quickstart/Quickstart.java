@@ -85,8 +85,6 @@ public final class Quickstart {
             for (ServerProcess coordinator : known.all()) {
                 launcher.deleteFiles(coordinator.name());
             }
-        }
-        if (neverFormed) {
             starter.start();
         } else {
             print("starting the cluster in " + dir + " again");
@@ -178,7 +176,7 @@ public final class Quickstart {
     }
 
     public LocalStatus status() throws IOException {
-        return new StatusInquiry(dir, suggestedCommands).of(currentServers().all());
+        return new StatusInquiry(dir, suggestedCommands).of(currentServers());
     }
 
     /** Stops the nodes first, so that they can hand off their slots while the coordinators run. */

@@ -20,10 +20,9 @@ final class StatusInquiry {
         this.suggestedCommands = suggestedCommands;
     }
 
-    /** @param all all servers, the coordinator first */
-    LocalStatus of(List<ServerProcess> all) {
+    LocalStatus of(StartedServers servers) {
         List<LocalStatus.Server> shown =
-                all.stream().map(LocalStatus.Server::of).toList();
+                servers.all().stream().map(LocalStatus.Server::of).toList();
         List<String> running = names(shown, true);
         List<String> stopped = names(shown, false);
         if (running.isEmpty()) {
@@ -33,20 +32,15 @@ final class StatusInquiry {
                             + suggestedCommands.quickstart("start")),
                     shown);
         }
+        List<ServerProcess> coordinators =
+                servers.coordinators().stream().filter(ServerProcess::isRunning).toList();
         List<String> reasons = new ArrayList<>();
         if (!stopped.isEmpty()) {
-            reasons.add(stoppedMessage(running, stopped, leaderless(all)));
+            boolean leaderless = coordinators.size() <= servers.coordinators().size() / 2;
+            reasons.add(stoppedMessage(running, stopped, leaderless));
         }
-        Health health = queryHealth(all, reasons);
+        Health health = queryHealth(servers.all(), coordinators, reasons);
         return new LocalStatus(health, reasons, shown);
-    }
-
-    /** Whether the running coordinators are too few for a majority. */
-    private static boolean leaderless(List<ServerProcess> all) {
-        List<ServerProcess> coordinators =
-                all.stream().filter(ServerProcess::isCoordinator).toList();
-        long run = coordinators.stream().filter(ServerProcess::isRunning).count();
-        return run <= coordinators.size() / 2;
     }
 
     private static List<String> names(List<LocalStatus.Server> servers, boolean run) {
@@ -66,10 +60,9 @@ final class StatusInquiry {
                 + "; start the stopped servers with: " + suggestedCommands.quickstart("start");
     }
 
-    private static Health queryHealth(List<ServerProcess> all, List<String> reasons) {
-        List<ServerProcess> coordinators = all.stream()
-                .filter(server -> server.isCoordinator() && server.isRunning())
-                .toList();
+    /** @param coordinators those that run */
+    private static Health queryHealth(
+            List<ServerProcess> all, List<ServerProcess> coordinators, List<String> reasons) {
         try (LocalCluster localCluster = LocalCluster.of(all)) {
             Reply reply = null;
             for (ServerProcess coordinator : coordinators) {

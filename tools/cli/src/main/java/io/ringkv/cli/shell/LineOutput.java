@@ -11,16 +11,12 @@ public final class LineOutput implements AutoCloseable {
     /** This exit code needs no message, because the user pressed Ctrl-C. */
     private static final int SIGINT_EXIT_CODE = 130;
 
-    /** Runs after all output is written. */
-    @FunctionalInterface
-    private interface Finisher {
-        void run();
-    }
-
     private final PrintStream stream;
-    private final Finisher finisher;
 
-    private LineOutput(PrintStream stream, Finisher finisher) {
+    /** Runs after all output is written. */
+    private final Runnable finisher;
+
+    private LineOutput(PrintStream stream, Runnable finisher) {
         this.stream = stream;
         this.finisher = finisher;
     }

@@ -23,17 +23,6 @@ final class Program {
      * running.
      */
     static int await(Process program) {
-        boolean interrupted = false;
-        while (true) {
-            try {
-                int code = program.waitFor();
-                if (interrupted) {
-                    Thread.currentThread().interrupt();
-                }
-                return code;
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
+        return program.onExit().join().exitValue();
     }
 }

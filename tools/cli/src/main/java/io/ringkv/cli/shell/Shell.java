@@ -1,5 +1,7 @@
 package io.ringkv.cli.shell;
 
+import org.jline.reader.Candidate;
+import org.jline.reader.Completer;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
@@ -142,7 +144,7 @@ public final class Shell {
                 .terminal(terminal)
                 .appName("kv")
                 .parser(new DefaultParser().quoteChars(new char[0]).escapeChars(new char[0]))
-                .completer(new VocabularyCompleter(vocabulary))
+                .completer(completer(vocabulary))
                 .history(new SecretFilteringHistory())
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true);
         if (prepare(history)) {
@@ -153,6 +155,16 @@ public final class Shell {
             Hints.show(reader, vocabulary);
         }
         return reader;
+    }
+
+    private static Completer completer(Vocabulary vocabulary) {
+        return (reader, line, candidates) -> {
+            for (String word : vocabulary.complete(line.words().subList(0, line.wordIndex() + 1))) {
+                // After an equals sign the value follows, so no space is appended.
+                boolean isComplete = !word.endsWith("=");
+                candidates.add(new Candidate(word, word, null, null, null, null, isComplete));
+            }
+        };
     }
 
     /** Prepares a history file that only its owner can read. Returns false if there can be no history. */

@@ -34,8 +34,8 @@ class StatusInquiryTest {
     @Test
     void nodesWithoutTheirCoordinatorAreDegraded() throws IOException {
         try (ScriptedServer node = ScriptedServer.node(HEALTHY::apply)) {
-            LocalStatus status = inquiry.of(
-                    List.of(ServerProcess.withoutProcess("coordinator", 1), running("n1", node)));
+            LocalStatus status = inquiry.of(new StartedServers(
+                    List.of(ServerProcess.withoutProcess("coordinator", 1), running("n1", node))));
             assertThat(status.health()).isEqualTo(Health.DEGRADED);
             assertThat(status.reasons())
                     .singleElement()
@@ -51,8 +51,8 @@ class StatusInquiryTest {
         try (ScriptedServer coordinator = ScriptedServer.coordinator(
                         request -> Reply.ok().with("health", "UNAVAILABLE"));
                 ScriptedServer node = ScriptedServer.node(HEALTHY::apply)) {
-            LocalStatus status =
-                    inquiry.of(List.of(running("coordinator", coordinator), running("n1", node)));
+            LocalStatus status = inquiry.of(new StartedServers(
+                    List.of(running("coordinator", coordinator), running("n1", node))));
             assertThat(status.health()).isEqualTo(Health.UNAVAILABLE);
             assertThat(node.requests()).isEmpty();
         }
@@ -63,7 +63,8 @@ class StatusInquiryTest {
         Item note = Item.of("NOTE").withText("a loss is possible");
         try (ScriptedServer coordinator =
                 ScriptedServer.coordinator(request -> HEALTHY.apply(request).withItem(note))) {
-            LocalStatus status = inquiry.of(List.of(running("coordinator", coordinator)));
+            LocalStatus status =
+                    inquiry.of(new StartedServers(List.of(running("coordinator", coordinator))));
             assertThat(status.health()).isEqualTo(Health.HEALTHY);
             assertThat(status.reasons()).containsExactly("a loss is possible");
         }
@@ -78,7 +79,8 @@ class StatusInquiryTest {
                     silent.getLocalPort(),
                     ProcessHandle.current().pid(),
                     running("n1", node).startedMs());
-            LocalStatus status = inquiry.of(List.of(coordinator, running("n1", node)));
+            LocalStatus status =
+                    inquiry.of(new StartedServers(List.of(coordinator, running("n1", node))));
             assertThat(status.health()).isEqualTo(Health.DEGRADED);
             assertThat(status.reasons())
                     .singleElement()

@@ -75,10 +75,6 @@ final class DoctorChecks {
         return findings;
     }
 
-    int checked() {
-        return findings.size();
-    }
-
     int problemCount() {
         return (int) findings.stream()
                 .filter(finding -> finding.level() == Finding.Level.WRONG)

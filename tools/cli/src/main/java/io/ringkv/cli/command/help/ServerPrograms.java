@@ -1,11 +1,9 @@
 package io.ringkv.cli.command.help;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The other programs that the {@code kv} launcher starts, with their options for completion. They live in other
@@ -35,58 +33,56 @@ public final class ServerPrograms {
             "--help",
             "--version");
 
-    private static final String[] COORDINATOR_OPTIONS = {
-        "--id=ID",
-        "--peers=ID=HOST:PORT",
-        "--replicas=N",
-        "--cross-slot=strict|relaxed",
-        "--placement=colocated|spread",
-        "--virtual-nodes=N",
-        "--cluster=NAME",
-        "--form-after=TIME",
-        "--node-timeout=TIME",
-        "--restart-wait=TIME",
-        "--remove-after=TIME",
-        "--manual-moves",
-        "--log-port=PORT",
-        "--rebuild",
-        "--rebuild-without=ID"
-    };
+    private static final List<String> COORDINATOR_OPTIONS = List.of(
+            "--id=ID",
+            "--peers=ID=HOST:PORT",
+            "--replicas=N",
+            "--cross-slot=strict|relaxed",
+            "--placement=colocated|spread",
+            "--virtual-nodes=N",
+            "--cluster=NAME",
+            "--form-after=TIME",
+            "--node-timeout=TIME",
+            "--restart-wait=TIME",
+            "--remove-after=TIME",
+            "--manual-moves",
+            "--log-port=PORT",
+            "--rebuild",
+            "--rebuild-without=ID");
 
-    private static final String[] NODE_OPTIONS = {
-        "--region=NAME",
-        "--zone=NAME",
-        "--weight=N",
-        "--shards=N",
-        "--store=log|rocksdb|memory",
-        "--durability=os|interval|fsync",
-        "--reads=confirm|lease",
-        "--max-value-bytes=N",
-        "--max-store-bytes=N",
-        "--eviction=noeviction|allkeys-lru|volatile-lru|volatile-ttl",
-        "--redis-port=PORT",
-        "--hide-cluster",
-        "--redis-port-if-free",
-        "--redis-host=HOST",
-        "--redis-protected-mode",
-        "--redis-tls-port=PORT",
-        "--redis-tls-cert=FILE",
-        "--redis-tls-key=FILE",
-        "--redis-tls-client-ca=FILE",
-        "--redis-tls-clients=required|login|required-login",
-        "--unixsocket=FILE",
-        "--unixsocketperm=MODE",
-        "--cluster-port=PORT",
-        "--sentinel-port=PORT",
-        "--replica-port=PORT",
-        "--sentinel-name=NAMES",
-        "--sentinel-auth",
-        "--sweep-interval=TIME",
-        "--gossip-interval=TIME",
-        "--gossip-fanout=N",
-        "--backup-destinations=PATH[,...]",
-        "--backup-memory-mib=N"
-    };
+    private static final List<String> NODE_OPTIONS = List.of(
+            "--region=NAME",
+            "--zone=NAME",
+            "--weight=N",
+            "--shards=N",
+            "--store=log|rocksdb|memory",
+            "--durability=os|interval|fsync",
+            "--reads=confirm|lease",
+            "--max-value-bytes=N",
+            "--max-store-bytes=N",
+            "--eviction=noeviction|allkeys-lru|volatile-lru|volatile-ttl",
+            "--redis-port=PORT",
+            "--hide-cluster",
+            "--redis-port-if-free",
+            "--redis-host=HOST",
+            "--redis-protected-mode",
+            "--redis-tls-port=PORT",
+            "--redis-tls-cert=FILE",
+            "--redis-tls-key=FILE",
+            "--redis-tls-client-ca=FILE",
+            "--redis-tls-clients=required|login|required-login",
+            "--unixsocket=FILE",
+            "--unixsocketperm=MODE",
+            "--cluster-port=PORT",
+            "--sentinel-port=PORT",
+            "--replica-port=PORT",
+            "--sentinel-name=NAMES",
+            "--sentinel-auth",
+            "--sweep-interval=TIME",
+            "--gossip-interval=TIME",
+            "--gossip-fanout=N",
+            "--backup-destinations=PATH[,...]",
+            "--backup-memory-mib=N");
 
     /** The programs by name. */
     public static final Map<String, ServerProgram> ALL = new TreeMap<>(Map.of(
@@ -96,21 +92,13 @@ public final class ServerPrograms {
             server(
                     "Stores data and serves it.",
                     NODE_OPTIONS,
-                    "--id=ID",
-                    "--coordinator=HOST:PORT"),
+                    List.of("--id=ID", "--coordinator=HOST:PORT")),
             "server",
-            new ServerProgram(
+            server(
                     "Runs a coordinator and a node in one process.",
-                    Stream.of(
-                                    COMMON_OPTIONS.stream(),
-                                    Stream.of(COORDINATOR_OPTIONS),
-                                    Stream.of(
-                                            "--coordinator-port=PORT",
-                                            "--redis-conf=FILE",
-                                            "--partial"),
-                                    Stream.of(NODE_OPTIONS))
-                            .flatMap(options -> options)
-                            .toList()),
+                    COORDINATOR_OPTIONS,
+                    List.of("--coordinator-port=PORT", "--redis-conf=FILE", "--partial"),
+                    NODE_OPTIONS),
             "grpc",
             new ServerProgram(
                     "Serves the keys of a cluster over gRPC.",
@@ -167,10 +155,12 @@ public final class ServerPrograms {
 
     private ServerPrograms() {}
 
-    private static ServerProgram server(String description, String[] own, String... more) {
+    @SafeVarargs
+    private static ServerProgram server(String description, List<String>... groups) {
         List<String> options = new ArrayList<>(COMMON_OPTIONS);
-        options.addAll(Arrays.asList(own));
-        options.addAll(Arrays.asList(more));
+        for (List<String> group : groups) {
+            options.addAll(group);
+        }
         return new ServerProgram(description, options);
     }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /** Writes a {@link Report} in each of the formats. */
 public final class ReportWriter {
@@ -21,7 +22,7 @@ public final class ReportWriter {
             case json -> out.print(Json.write(document(report)) + "\n");
             case jsonl -> rowDocuments(report).forEach(row -> out.print(Json.write(row) + "\n"));
             case csv -> csv(report);
-            case raw -> report.rows().forEach(row -> out.print(join(row, "\t") + "\n"));
+            case raw -> report.rows().forEach(row -> out.print(tabSeparated(row) + "\n"));
         }
         out.flush();
     }
@@ -89,9 +90,7 @@ public final class ReportWriter {
         out.print(line.toString().stripTrailing() + "\n");
     }
 
-    private static String join(List<Object> row, String separator) {
-        StringJoiner text = new StringJoiner(separator);
-        row.forEach(cell -> text.add(cell.toString()));
-        return text.toString();
+    private static String tabSeparated(List<Object> row) {
+        return row.stream().map(Object::toString).collect(Collectors.joining("\t"));
     }
 }

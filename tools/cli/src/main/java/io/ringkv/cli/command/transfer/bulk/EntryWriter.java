@@ -3,6 +3,7 @@ package io.ringkv.cli.command.transfer.bulk;
 import io.ringkv.cli.command.output.Csv;
 import io.ringkv.cli.command.output.Json;
 import io.ringkv.cli.command.output.TerminalEscaper;
+import io.ringkv.cli.command.transfer.content.KeyCalls;
 import io.ringkv.cli.command.transfer.content.KeyWriter;
 import io.ringkv.cli.command.transfer.content.PartRequests;
 import io.ringkv.model.keys.CollectionPart;
@@ -222,23 +223,19 @@ public final class EntryWriter implements KeyWriter {
     private void set(byte[] key, byte[] value, long expiryMs) {
         command(
                 expiryMs == Row.NEVER
-                        ? List.of(ascii("SET"), key, value)
-                        : List.of(ascii("SET"), key, value, ascii("PXAT"), ascii(expiryMs)));
+                        ? KeyCalls.words("SET", key, value)
+                        : KeyCalls.words("SET", key, value, "PXAT", expiryMs));
     }
 
     private void commands(CollectionPart part) {
         if (part.isFirst()) {
-            command(List.of(ascii("DEL"), part.key()));
+            command(KeyCalls.words("DEL", part.key()));
         }
         PartRequests.commands(part).forEach(this::command);
         if (part.setsExpiry()) {
-            command(List.of(ascii("PEXPIREAT"), part.key(), ascii(part.expiryMs())));
+            command(KeyCalls.words("PEXPIREAT", part.key(), part.expiryMs()));
         }
         out.flush();
-    }
-
-    private static byte[] ascii(Object word) {
-        return word.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
     void command(List<byte[]> words) {

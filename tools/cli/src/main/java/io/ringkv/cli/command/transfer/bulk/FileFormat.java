@@ -73,16 +73,12 @@ public enum FileFormat {
                 + (inner == null ? "FORMAT, which is jsonl, csv, lines, resp, rdb or aof" : inner);
     }
 
-    private static String start(InputStream in) throws IOException {
+    /** Rejects a compressed file, recognized by its magic number. The stream must support marks. */
+    void rejectCompressed(InputStream in) throws IOException {
         in.mark(SIGNATURE_BYTES);
         String start = new String(in.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
         in.reset();
-        return start;
-    }
-
-    /** Rejects a compressed file, recognized by its magic number. The stream must support marks. */
-    void rejectCompressed(InputStream in) throws IOException {
-        if (COMPRESSED.matcher(start(in)).lookingAt()) {
+        if (COMPRESSED.matcher(start).lookingAt()) {
             throw new IOException(
                     "the file is compressed, or is a spreadsheet; unpack it or save it as " + this
                             + " first");

@@ -6,7 +6,6 @@ import io.ringkv.redis.wire.RespValue;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.IntFunction;
 
 /** Sends the commands that read one collection, with pages whose size follows that of the elements. */
@@ -44,13 +43,13 @@ public final class KeyCalls {
 
     /** Returns the elements of an array reply; none if the key is gone. */
     List<RespValue> await(Call call) {
-        RespValue reply = join(call);
+        RespValue reply = awaitAny(call);
         return isGone(reply) ? List.of() : elements(reply, 0);
     }
 
     /** Returns the bytes of a reply that is no array; none if the key is gone. */
     byte[] awaitBytes(Call call) {
-        RespValue reply = join(call);
+        RespValue reply = awaitAny(call);
         if (reply.type() == RespValue.Type.ERROR && !isGone(reply)) {
             throw failure(reply);
         }
@@ -59,7 +58,8 @@ public final class KeyCalls {
 
     /** Returns the reply, even if it is an error. */
     RespValue awaitAny(Call call) {
-        return join(call);
+        lastCommand = call.name;
+        return Window.await(call.reply);
     }
 
     /** Returns -1 if the key is gone. */
@@ -75,7 +75,7 @@ public final class KeyCalls {
      * @param again sends it for another number of elements
      */
     List<RespValue> awaitPage(Call sent, IntFunction<Call> again) {
-        RespValue reply = join(sent);
+        RespValue reply = awaitAny(sent);
         if (reply.type() == RespValue.Type.ERROR && !isGone(reply) && count > 1) {
             // The reply may have been too large. Any other error recurs.
             count = 1;
@@ -101,15 +101,6 @@ public final class KeyCalls {
 
     RuntimeException failure(RespValue unexpected) {
         return server.failure(lastCommand, unexpected);
-    }
-
-    private RespValue join(Call call) {
-        lastCommand = call.name;
-        try {
-            return call.reply.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
     }
 
     private static boolean isGone(RespValue reply) {

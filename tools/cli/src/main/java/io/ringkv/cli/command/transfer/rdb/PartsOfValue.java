@@ -44,7 +44,9 @@ final class PartsOfValue implements ValueSink, AutoCloseable {
     private boolean hasPassedParts;
     private byte[] group = {};
     private @Nullable ForeignDocument document;
-    private @Nullable FilterSpool filterBits;
+
+    /** The bits of a Bloom filter wait until its header is complete, which a server needs first. */
+    private @Nullable CommandSpool filterBits;
 
     /** @param deadlines returns the deadline that a field gets for its stored one */
     PartsOfValue(
@@ -62,7 +64,7 @@ final class PartsOfValue implements ValueSink, AutoCloseable {
     public void begin(ValueType valueType) {
         type = valueType;
         parts = type == ValueType.STRING ? null : new PartBuilder(key, type, expiryMs);
-        filterBits = type == ValueType.BLOOM ? new FilterSpool() : null;
+        filterBits = type == ValueType.BLOOM ? new CommandSpool() : null;
     }
 
     @Override
@@ -158,13 +160,13 @@ final class PartsOfValue implements ValueSink, AutoCloseable {
 
     @Override
     public void filterBits(FilterChunk chunk) {
-        Objects.requireNonNull(filterBits).add(chunk);
+        Objects.requireNonNull(filterBits).add(chunk.toCommand());
     }
 
     @Override
     public void filterHeader(ClassicHeader header) {
         add(new FilterChunk(FilterChunk.HEADER_CURSOR, header.encode()).toCommand());
-        Objects.requireNonNull(filterBits).forEach(chunk -> add(chunk.toCommand()));
+        Objects.requireNonNull(filterBits).forEach(this::add);
     }
 
     @Override

@@ -7,14 +7,7 @@ import io.ringkv.redis.collection.StreamId;
 import io.ringkv.redis.collection.StreamValue;
 import io.ringkv.redis.rdb.ValueWriter;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -25,9 +18,7 @@ import java.util.Set;
  * it only at the end. So the entries wait in a spool.
  */
 final class StreamExport {
-    private final Spool spool = new Spool();
-    private final DataOutputStream spooled = new DataOutputStream(new BufferedOutputStream(spool));
-    private long entries;
+    private final CommandSpool entries = new CommandSpool();
 
     /** At most the pending ids, which the encoder holds in memory anyway. */
     private final Set<StreamId> deleted = new HashSet<>();
@@ -39,7 +30,7 @@ final class StreamExport {
         switch (CollectionPart.name(words)) {
             case "XADD" -> {
                 if (!text(words, 1).equals("MAXLEN")) {
-                    spool(words);
+                    entries.add(words);
                 }
             }
             case "XDEL" -> deleted.add(id(words, 1));
@@ -64,35 +55,14 @@ final class StreamExport {
         }
     }
 
-    private void spool(List<byte[]> add) {
-        try {
-            spooled.writeInt(add.size());
-            for (byte[] word : add) {
-                spooled.writeInt(word.length);
-                spooled.write(word);
-            }
-            entries++;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     void finish(ValueWriter value) {
-        try (spool) {
-            spooled.flush();
-            DataInputStream in = new DataInputStream(new BufferedInputStream(spool.read()));
-            for (long i = 0; i < entries; i++) {
-                List<byte[]> words = new ArrayList<>();
-                for (int left = in.readInt(); left > 0; left--) {
-                    words.add(in.readNBytes(in.readInt()));
-                }
+        try (entries) {
+            entries.forEach(words -> {
                 StreamId id = id(words, 1);
                 if (!trimmedBefore.isAfter(id) && !deleted.contains(id)) {
                     value.entry(new StreamEntry(id, words.subList(2, words.size())));
                 }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            });
         }
         value.counters(id(setId, 1), id(setId, 5), number(setId, 3));
     }

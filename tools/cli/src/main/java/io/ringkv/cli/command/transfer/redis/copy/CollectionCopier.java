@@ -1,5 +1,6 @@
 package io.ringkv.cli.command.transfer.redis.copy;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ringkv.cli.command.transfer.content.CollectionReader;
 import io.ringkv.cli.command.transfer.content.Window;
 import io.ringkv.cli.command.transfer.redis.source.Entry;
@@ -27,11 +28,8 @@ public final class CollectionCopier implements AutoCloseable {
     private final Target target;
 
     /** A {@link Window} bounds the queue. */
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, work -> {
-        Thread thread = new Thread(work, "collections");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(THREADS, new DefaultThreadFactory("collections", true));
 
     public CollectionCopier(RedisSource redis, Target target) {
         this.redis = redis;
