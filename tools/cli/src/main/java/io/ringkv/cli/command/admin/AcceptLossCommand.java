@@ -48,7 +48,7 @@ public final class AcceptLossCommand extends InspectCommand {
                 this::confirm,
                 loss -> report.row(
                         loss.coordinator().status().longField("epoch", 0),
-                        loss.accept(cluster).longField("slots", 0),
+                        loss.accept().longField("slots", 0),
                         "accepted: these slots continue with the remaining stores")));
         return ExitCode.OK;
     }
@@ -87,12 +87,10 @@ public final class AcceptLossCommand extends InspectCommand {
             return description.equals(other.description) && slots == other.slots;
         }
 
-        Reply accept(ClusterClient cluster) {
-            return coordinator.sendChecked(
-                    cluster,
-                    Request.builder(Verb.ACCEPT_LOSS)
-                            .argument(String.valueOf(coordinator.status().field("epoch")))
-                            .build());
+        Reply accept() {
+            return coordinator.sendChecked(Request.builder(Verb.ACCEPT_LOSS)
+                    .argument(String.valueOf(coordinator.status().field("epoch")))
+                    .build());
         }
     }
 }

@@ -38,7 +38,6 @@ public final class AcknowledgeLossCommand extends InspectCommand {
             confirm(note);
             String epoch = Objects.requireNonNull(note.field("epoch"));
             coordinator.sendChecked(
-                    cluster,
                     Request.builder(Verb.ACKNOWLEDGE_LOSS).argument(epoch).build());
             report.row(
                     Report.cell(epoch),

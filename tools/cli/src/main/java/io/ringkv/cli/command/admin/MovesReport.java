@@ -1,6 +1,5 @@
 package io.ringkv.cli.command.admin;
 
-import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.cli.command.cluster.CoordinatorStatus;
 import io.ringkv.cli.command.cluster.PendingMoves;
 import io.ringkv.cli.command.output.Report;
@@ -19,13 +18,9 @@ final class MovesReport {
     private MovesReport() {}
 
     /** Returns the moves that a change would cause. Nothing is changed. */
-    static Report planned(ClusterClient cluster, Request.Builder change) {
+    static Report planned(CoordinatorStatus coordinator, Request.Builder change) {
         Request plan = change.option(io.ringkv.protocol.Option.PLAN).build();
-        return ofPlan(
-                new PendingMoves(CoordinatorStatus.fetch(cluster)
-                        .requireCoordinator()
-                        .sendChecked(cluster, plan)),
-                -1);
+        return ofPlan(new PendingMoves(coordinator.sendChecked(plan)), -1);
     }
 
     /** Like {@link #of}, plus a hint on how to apply the planned change. */

@@ -69,7 +69,7 @@ final class NodeDrain {
     Snapshot poll() {
         Reply nodes = node.list();
         String state = node.stateIn(nodes);
-        PendingMoves pendingMoves = PendingMoves.fetch(node.cluster(), node.coordinator());
+        PendingMoves pendingMoves = PendingMoves.fetch(node.coordinator());
         // The responding server may not know of the request yet. After a cancellation, a DOWN node
         // stays DOWN, but is assigned slots again.
         boolean isCurrent = nodes.longField("epoch", 0) >= epoch

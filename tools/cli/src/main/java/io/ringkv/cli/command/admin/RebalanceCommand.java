@@ -103,10 +103,9 @@ public final class RebalanceCommand extends InspectCommand {
         if (throttleRate >= 0) {
             request.option(io.ringkv.protocol.Option.THROTTLE, Long.toString(throttleRate));
         }
-        PendingMoves moves = new PendingMoves(coordinator.sendChecked(cluster, request.build()));
+        PendingMoves moves = new PendingMoves(coordinator.sendChecked(request.build()));
         boolean readOnly = action == Action.plan || action == Action.status;
-        write(MovesReport.of(
-                readOnly ? moves : PendingMoves.fetch(cluster, coordinator), throttleRate));
+        write(MovesReport.of(readOnly ? moves : PendingMoves.fetch(coordinator), throttleRate));
         return ExitCode.OK;
     }
 

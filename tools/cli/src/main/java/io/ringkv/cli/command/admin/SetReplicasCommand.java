@@ -47,18 +47,18 @@ public final class SetReplicasCommand extends InspectCommand {
         }
         Request.Builder request = change.addedTo(
                 Request.builder(Verb.SET_REPLICAS).argument(Integer.toString(replicas)));
+        CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
         if (change.isPlan()) {
-            write(MovesReport.planned(cluster, request));
+            write(MovesReport.planned(coordinator, request));
             return ExitCode.OK;
         }
-        CoordinatorStatus coordinator = CoordinatorStatus.fetch(cluster).requireCoordinator();
-        coordinator.sendChecked(cluster, request.build());
+        coordinator.sendChecked(request.build());
         String message = "the change continues until the cluster keeps " + replicas
                 + " replicas of each key; kv rebalance status shows the progress";
-        PendingMoves moves = PendingMoves.fetch(cluster, coordinator);
+        PendingMoves moves = PendingMoves.fetch(coordinator);
         if (change.waits()) {
             moves = new ProgressWaiter(options(), message)
-                    .until(() -> PendingMoves.fetch(cluster, coordinator), PendingMoves::isEmpty);
+                    .until(() -> PendingMoves.fetch(coordinator), PendingMoves::isEmpty);
             long current =
                     CoordinatorStatus.fetch(cluster).status().longField("replicas", replicas);
             if (current != replicas) {

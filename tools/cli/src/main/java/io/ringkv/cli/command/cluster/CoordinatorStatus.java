@@ -28,6 +28,7 @@ import java.util.Set;
  * @param unreachableError in that case, an error text that lists the unreachable coordinators
  */
 public record CoordinatorStatus(
+        ClusterClient cluster,
         Reply status,
         @Nullable Address coordinator,
         String fallbackWarning,
@@ -41,7 +42,7 @@ public record CoordinatorStatus(
         String node = status.field(ANSWERED_BY_FIELD);
         if (node == null) {
             return new CoordinatorStatus(
-                    LeaderlessStatus.withNodeFallback(cluster, status), null, "", "");
+                    cluster, LeaderlessStatus.withNodeFallback(cluster, status), null, "", "");
         }
         Set<Address> unreachable = new LinkedHashSet<>();
         Deque<Address> candidates = new ArrayDeque<>(named(status));
@@ -55,7 +56,11 @@ public record CoordinatorStatus(
                 Reply reply = cluster.sendChecked(Request.of(Verb.STATUS), address, PROBE_TIMEOUT);
                 if (reply.field(ANSWERED_BY_FIELD) == null) {
                     return new CoordinatorStatus(
-                            LeaderlessStatus.withNodeFallback(cluster, reply), address, "", "");
+                            cluster,
+                            LeaderlessStatus.withNodeFallback(cluster, reply),
+                            address,
+                            "",
+                            "");
                 }
                 // The address belongs to another node; try the coordinators that it names.
                 candidates.addAll(named(reply));
@@ -64,6 +69,7 @@ public record CoordinatorStatus(
             }
         }
         return new CoordinatorStatus(
+                cluster,
                 status,
                 null,
                 "no coordinator answers, and only a coordinator knows of losses and blocked "
@@ -98,7 +104,7 @@ public record CoordinatorStatus(
     }
 
     /** Sends a request to the coordinator that replied, and throws if the reply is an error. */
-    public Reply sendChecked(ClusterClient cluster, Request request) {
+    public Reply sendChecked(Request request) {
         return coordinator == null
                 ? cluster.sendToCoordinator(request)
                 : cluster.sendChecked(request, coordinator);

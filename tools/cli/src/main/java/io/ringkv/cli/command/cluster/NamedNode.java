@@ -15,18 +15,18 @@ import java.util.Objects;
  * A node that the user named in a command, with the coordinator that handles requests about it. If there is no such
  * node, the error lists the existing ones.
  */
-public record NamedNode(String id, ClusterClient cluster, CoordinatorStatus coordinator) {
+public record NamedNode(String id, CoordinatorStatus coordinator) {
     public static final String REMOVED = "REMOVED";
 
     public static NamedNode of(ClusterClient cluster, String id) {
         Bounds.node(id);
-        return new NamedNode(id, cluster, CoordinatorStatus.fetch(cluster).requireCoordinator());
+        return new NamedNode(id, CoordinatorStatus.fetch(cluster).requireCoordinator());
     }
 
     /** Sends a request to the coordinator. Throws if there is no such node, or the request fails. */
     public Reply sendChecked(Request request) {
         try {
-            return coordinator.sendChecked(cluster, request);
+            return coordinator.sendChecked(request);
         } catch (KvException e) {
             if (e.code().equals(ErrorCode.BAD_ARGUMENT.name())) {
                 requireExists();
@@ -49,7 +49,7 @@ public record NamedNode(String id, ClusterClient cluster, CoordinatorStatus coor
 
     /** Returns all nodes, including this one. */
     public Reply list() {
-        return coordinator.sendChecked(cluster, Request.of(Verb.LIST_NODES));
+        return coordinator.sendChecked(Request.of(Verb.LIST_NODES));
     }
 
     /** Returns the node's state in a list of all nodes. A node that is not listed is no longer a member. */

@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
  * {@code PLAN}.
  */
 public record PendingMoves(Reply reply) implements ProgressWaiter.Progress {
-    public static PendingMoves fetch(ClusterClient cluster, CoordinatorStatus coordinator) {
-        return new PendingMoves(
-                coordinator.sendChecked(cluster, request("STATUS").build()));
+    public static PendingMoves fetch(CoordinatorStatus coordinator) {
+        return new PendingMoves(coordinator.sendChecked(request("STATUS").build()));
     }
 
     public static Request.Builder request(String action) {

@@ -41,7 +41,7 @@ public final class StatusCommand extends InspectCommand {
             String severity = item.word(0).equals("NOTE") ? "NOTE" : health.name();
             report.row(severity, node == null ? subject : node, item.line().text());
         }
-        String moves = coordinator.fallbackWarning().isEmpty() ? moves(cluster, coordinator) : "";
+        String moves = coordinator.fallbackWarning().isEmpty() ? moves(coordinator) : "";
         if (!moves.isEmpty()) {
             report.row("NOTE", "cluster", moves);
         } else if (reply.items().isEmpty() && format().isRowsOnly()) {
@@ -68,9 +68,9 @@ public final class StatusCommand extends InspectCommand {
     }
 
     /** Describes the pending moves; empty if there are none, or no coordinator reports them. */
-    private static String moves(ClusterClient cluster, CoordinatorStatus coordinator) {
+    private static String moves(CoordinatorStatus coordinator) {
         try {
-            PendingMoves pending = PendingMoves.fetch(cluster, coordinator);
+            PendingMoves pending = PendingMoves.fetch(coordinator);
             return pending.transfers() == 0 ? "" : pending.text() + "; see: kv rebalance status";
         } catch (KvException e) {
             // The cluster has not formed yet, or the server has no such verb.
