@@ -127,7 +127,7 @@ public final class ChangeSubscriber implements ClientActor {
     }
 
     private void connect(long now) {
-        Address to = node == null ? anyServer() : addressOf(node);
+        Address to = node == null ? anyServer() : Routing.addressOf(node);
         lastReceivedAt = now;
         pingedAt = now;
         isOpen = false;
@@ -136,12 +136,8 @@ public final class ChangeSubscriber implements ClientActor {
 
     private Address anyServer() {
         List<Address> all = new ArrayList<>(settings.seeds());
-        members.forEach(member -> all.add(addressOf(member)));
+        members.forEach(member -> all.add(Routing.addressOf(member)));
         return all.get(random.nextInt(all.size()));
-    }
-
-    private static Address addressOf(Member member) {
-        return new Address(member.host(), member.port());
     }
 
     @Override

@@ -228,7 +228,7 @@ final class Routing {
         }
     }
 
-    private static Address addressOf(Member member) {
+    static Address addressOf(Member member) {
         return new Address(member.host(), member.port());
     }
 

@@ -194,19 +194,17 @@ final class LoadConnection {
     }
 
     private void flush() throws IOException {
-        LoadSocket to = socket;
-        if (to != null) {
+        if (socket != null) {
             setInterestOps(
-                    to.write(out)
+                    socket.write(out)
                             ? SelectionKey.OP_READ | SelectionKey.OP_WRITE
                             : SelectionKey.OP_READ);
         }
     }
 
     private void setInterestOps(int operation) {
-        SelectionKey registered = key;
-        if (registered != null && registered.interestOps() != operation) {
-            registered.interestOps(operation);
+        if (key != null && key.interestOps() != operation) {
+            key.interestOps(operation);
         }
     }
 

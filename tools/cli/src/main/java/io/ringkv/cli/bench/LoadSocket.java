@@ -37,32 +37,30 @@ final class LoadSocket {
 
     /** Writes as much as the socket accepts now. Returns whether data remains. */
     boolean write(ByteBuffer from) throws IOException {
-        TlsBuffers buffers = tlsBuffers;
-        if (buffers == null) {
+        if (tlsBuffers == null) {
             channel.write(from);
             return from.hasRemaining();
         }
         toSend.writeBytes(from);
-        buffers.exchange(toSend, decrypted);
+        tlsBuffers.exchange(toSend, decrypted);
         toSend.discardReadBytes();
-        buffers.encryptedOut().readBytes(channel, buffers.encryptedOut().readableBytes());
-        buffers.encryptedOut().discardReadBytes();
-        return buffers.encryptedOut().isReadable();
+        tlsBuffers.encryptedOut().readBytes(channel, tlsBuffers.encryptedOut().readableBytes());
+        tlsBuffers.encryptedOut().discardReadBytes();
+        return tlsBuffers.encryptedOut().isReadable();
     }
 
     /** Reads the available bytes, up to the buffer's free space. Throws once the server has closed the connection. */
     void read(ByteBuffer into) throws IOException {
-        TlsBuffers buffers = tlsBuffers;
         boolean eof;
-        if (buffers == null) {
+        if (tlsBuffers == null) {
             eof = channel.read(into) < 0;
         } else {
-            eof = buffers.encryptedIn().writeBytes(channel, CHUNK_BYTES) < 0;
-            buffers.exchange(toSend, decrypted);
+            eof = tlsBuffers.encryptedIn().writeBytes(channel, CHUNK_BYTES) < 0;
+            tlsBuffers.exchange(toSend, decrypted);
             int count = Math.min(into.remaining(), decrypted.readableBytes());
             into.put(decrypted.nioBuffer(decrypted.readerIndex(), count));
             decrypted.skipBytes(count).discardReadBytes();
-            eof = (eof || buffers.peerClosed()) && count == 0;
+            eof = (eof || tlsBuffers.peerClosed()) && count == 0;
         }
         if (eof) {
             throw new IOException("the server closed the connection");

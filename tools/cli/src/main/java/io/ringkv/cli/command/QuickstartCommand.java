@@ -114,7 +114,7 @@ final class QuickstartCommand extends Subcommand {
         parseDir();
         if (Files.exists(dir) && !Files.isDirectory(dir)) {
             throw CommandException.usage("--dir=" + dir
-                    + " is a file; give a directory; start creates it if it is " + "missing");
+                    + " is a file; give a directory; start creates it if it is missing");
         }
         Streams streams = options().streams();
         Quickstart quickstart = new Quickstart(dir, streams.out());

@@ -142,9 +142,7 @@ final class CallerConnection {
      * connection.
      */
     void flush() {
-        SocketChannel to = channel;
-        SelectionKey registered = key;
-        if (to == null || registered == null || !registered.isValid() || !to.isConnected()) {
+        if (channel == null || key == null || !key.isValid() || !channel.isConnected()) {
             return;
         }
         ByteBuf bytes = out;
@@ -154,30 +152,28 @@ final class CallerConnection {
                 bytes = tlsBuffers.encryptedOut();
             }
             if (bytes.isReadable()) {
-                bytes.readBytes(to, bytes.readableBytes());
+                bytes.readBytes(channel, bytes.readableBytes());
             }
         } catch (IOException e) {
             loop.notifyLater(this, this::disconnected);
             return;
         }
         if (bytes.isReadable()) {
-            registered.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+            key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
         } else {
             bytes.clear();
-            registered.interestOps(SelectionKey.OP_READ);
+            key.interestOps(SelectionKey.OP_READ);
         }
     }
 
     void onReady(Actor actor) {
-        SocketChannel from = channel;
-        SelectionKey registered = key;
-        if (from == null || registered == null || !registered.isValid()) {
+        if (channel == null || key == null || !key.isValid()) {
             return;
         }
-        if (registered.isConnectable()) {
-            finishConnecting(actor, from, registered);
-        } else if (registered.isReadable()) {
-            read(actor, from);
+        if (key.isConnectable()) {
+            finishConnecting(actor, channel, key);
+        } else if (key.isReadable()) {
+            read(actor, channel);
         }
     }
 

@@ -64,7 +64,7 @@ final class FirstStart {
         for (int i = 1; i <= count; i++) {
             all.put(
                     String.format(Locale.ROOT, nameFormat, i),
-                    ports.nextWith(
+                    ports.next(
                             Port.COORDINATOR_OFFSET,
                             Port.LOG_OFFSET,
                             Port.COORDINATOR_OFFSET + Port.LOG_OFFSET));

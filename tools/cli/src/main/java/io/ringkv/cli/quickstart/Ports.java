@@ -21,12 +21,8 @@ final class Ports {
         this.next = from;
     }
 
-    int next() throws IOException {
-        return nextWith();
-    }
-
     /** Returns a free port for which the ports at these offsets are free as well. */
-    int nextWith(int... offsets) throws IOException {
+    int next(int... offsets) throws IOException {
         while (next <= Port.MAX) {
             int port = next++;
             if (isFree(port) && Arrays.stream(offsets).allMatch(offset -> isFree(port + offset))) {

@@ -68,9 +68,8 @@ final class Pager extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int from, int count) throws IOException {
-        Process reader = program;
-        if (reader != null) {
-            reader.getOutputStream().write(bytes, from, count);
+        if (program != null) {
+            program.getOutputStream().write(bytes, from, count);
             return;
         }
         buffer.write(bytes, from, count);
@@ -81,28 +80,26 @@ final class Pager extends OutputStream {
             }
         }
         if (rows > rowsMax) {
-            reader = Program.start(command);
-            program = reader;
-            buffer.writeTo(reader.getOutputStream());
+            program = Program.start(command);
+            buffer.writeTo(program.getOutputStream());
             buffer.reset();
         }
     }
 
     /** Prints the buffered output, or waits until the user has quit the pager. */
     void finish() {
-        Process reader = program;
         try {
-            if (reader == null) {
+            if (program == null) {
                 buffer.writeTo(screen);
                 screen.flush();
             } else {
-                reader.getOutputStream().close();
+                program.getOutputStream().close();
             }
         } catch (IOException e) {
             // The user quit the pager early, and needs no more output.
         }
-        if (reader != null) {
-            Program.await(reader);
+        if (program != null) {
+            Program.await(program);
         }
     }
 }

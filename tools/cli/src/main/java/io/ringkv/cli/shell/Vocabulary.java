@@ -42,12 +42,10 @@ public final class Vocabulary {
     /** Set from any thread. */
     private volatile List<String> nodes = List.of();
 
-    /** @param commands the commands besides the verbs, each with the words that may follow it */
-    public Vocabulary(Map<String, List<String>> commands) {
-        this(commands, Map.of());
-    }
-
-    /** @param arguments the names of each command's arguments, for hints */
+    /**
+     * @param commands the commands besides the verbs, each with the words that may follow it
+     * @param arguments the names of each command's arguments, for hints
+     */
     public Vocabulary(Map<String, List<String>> commands, Map<String, List<String>> arguments) {
         this.commands.putAll(commands);
         this.commandArguments = Map.copyOf(arguments);

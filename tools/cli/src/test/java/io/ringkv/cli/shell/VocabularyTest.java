@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 class VocabularyTest {
-    private final Vocabulary vocabulary = new Vocabulary(Map.of(
-            "nodes",
-            List.of("--output=json"),
-            "remove",
-            List.of(Vocabulary.NODE_WORD, "--no-wait"),
-            "exit",
-            List.of()));
+    private final Vocabulary vocabulary = new Vocabulary(
+            Map.of(
+                    "nodes",
+                    List.of("--output=json"),
+                    "remove",
+                    List.of(Vocabulary.NODE_WORD, "--no-wait"),
+                    "exit",
+                    List.of()),
+            Map.of());
 
     private List<String> complete(String line) {
         return vocabulary.complete(Arrays.asList(line.split(" ", -1)));
@@ -91,7 +93,7 @@ class VocabularyTest {
     @Test
     void nodesAreOfferedAsTheValueOfTheNodeOption() {
         Vocabulary custom =
-                new Vocabulary(Map.of("log-level", List.of("--output=json", "--node=")));
+                new Vocabulary(Map.of("log-level", List.of("--output=json", "--node=")), Map.of());
         custom.nodes(List.of("n1", "n2"));
         assertThat(custom.complete(List.of("log-level", "debug", "--node", "")))
                 .containsExactly("n1", "n2");
@@ -102,7 +104,7 @@ class VocabularyTest {
     @Test
     void theValueOfAnOptionMayBeAWordOfItsOwn() {
         Vocabulary custom =
-                new Vocabulary(Map.of("nodes", List.of("--output=json", "--output=csv")));
+                new Vocabulary(Map.of("nodes", List.of("--output=json", "--output=csv")), Map.of());
         assertThat(custom.complete(List.of("nodes", "--output", "")))
                 .containsExactly("json", "csv");
         assertThat(custom.complete(List.of("nodes", "--output", "c"))).containsExactly("csv");
@@ -112,7 +114,7 @@ class VocabularyTest {
     @Test
     void aLowerCaseCommandAlsoCompletesOptionsAfterItsArguments() {
         Vocabulary custom = new Vocabulary(
-                Map.of("put", List.of("--hex", "--level=one", "--level=all", "--if=")));
+                Map.of("put", List.of("--hex", "--level=one", "--level=all", "--if=")), Map.of());
         custom.remember("user:1");
         assertThat(custom.complete(List.of("put", "u"))).containsExactly("user:1");
         assertThat(custom.complete(List.of("put", "k", "v", "--h"))).containsExactly("--hex");

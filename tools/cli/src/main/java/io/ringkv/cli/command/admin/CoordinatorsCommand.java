@@ -125,7 +125,6 @@ public final class CoordinatorsCommand extends InspectCommand {
     private static Report list(Reply reply) {
         Report report = new Report("coordinators", List.of("coordinator", "address", "role"));
         for (Item item : reply.items()) {
-
             report.row(item.word(1), item.word(2), Report.orDash(item.field("role")));
         }
         return report;

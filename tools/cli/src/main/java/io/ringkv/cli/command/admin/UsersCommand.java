@@ -104,7 +104,6 @@ public final class UsersCommand extends InspectCommand {
     }
 
     private void printWarnings(Reply changed) {
-
         String missing = changed.field("missing");
         if (missing != null) {
             warn("the change is made, and these nodes have not confirmed it: " + missing

@@ -47,7 +47,6 @@ final class EpochBump {
 
     private static void await(
             ClusterClient cluster, Servers.Server node, long epoch, long deadline) {
-
         Request request = Request.of(Verb.LIST_NODES);
         while (cluster.sendChecked(request, node.address()).longField("epoch", 0) < epoch) {
             if (System.nanoTime() > deadline) {

@@ -128,7 +128,6 @@ final class ClusterScrub implements ProgressWaiter.Progress {
             return "";
         }
         try {
-
             Request request = Request.builder(Verb.REPAIR).argument(action).build();
             node.lastReply = cluster.sendChecked(request, node.server.address());
         } catch (KvException e) {

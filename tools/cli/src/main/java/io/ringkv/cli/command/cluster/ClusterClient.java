@@ -52,7 +52,6 @@ public final class ClusterClient implements AutoCloseable {
     private final CommonOptions options;
     private final @Nullable Request login;
     private final Duration timeout;
-
     private int database;
     private final List<Address> seeds;
     private final ServerCache serverCache;

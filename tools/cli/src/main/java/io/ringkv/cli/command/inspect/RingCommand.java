@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /** {@code kv ring}: shows each node's share of the ring, or computes the balance of a ring of any size. */
 @Command(
@@ -100,11 +100,9 @@ public final class RingCommand extends InspectCommand {
     }
 
     private static List<RingMember> members(int count) {
-        List<RingMember> members = new ArrayList<>();
-        for (int i = 1; i <= count; i++) {
-            members.add(RingMember.of("n" + i));
-        }
-        return members;
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(i -> RingMember.of("n" + i))
+                .toList();
     }
 
     @Override
@@ -127,10 +125,8 @@ public final class RingCommand extends InspectCommand {
         report.field("epoch", view.epoch())
                 .field("replicas", view.replicas())
                 .field("virtual-nodes", view.virtualNodes());
-        double totalSlots = 0;
-        for (Item item : nodeList.items()) {
-            totalSlots += slots(item);
-        }
+        double totalSlots =
+                nodeList.items().stream().mapToLong(RingCommand::slots).sum();
         for (int i = 0; i < view.members().size(); i++) {
             Member member = view.members().get(i);
             Item item = nodeList.items().get(i);

@@ -47,7 +47,6 @@ public final class StatsCommand extends InspectCommand {
         List<Servers.Server> members = Servers.nodes(cluster);
         for (Servers.Server member : members) {
             try {
-
                 Reply reply = cluster.sendChecked(Request.of(Verb.STATS), member.address());
                 Map<String, Object> counters = counters(reply, columns);
                 if (options().isForPerson()) {

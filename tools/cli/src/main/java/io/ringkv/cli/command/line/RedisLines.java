@@ -144,7 +144,6 @@ final class RedisLines {
     }
 
     private Session newSession() {
-
         client.database(cluster.database());
         client.batchKeylessCommands();
         return new Session(

@@ -30,16 +30,16 @@ final class EntryFields {
     private static final int WARNINGS_MAX = 20;
 
     private static final Pattern EXPIRY =
-            caseInsensitive("p?ttl.*|.*ttl|time.?to.?live|p?expir.*|until.*|[ep]x(at)?");
-    private static final Pattern NO_EXPIRY = caseInsensitive("-1|0|null");
-    private static final Pattern DATABASE = caseInsensitive("db|database");
-    private static final Pattern NUMBER = caseInsensitive("[0-9]{1,9}");
+            Pattern.compile("(?i)p?ttl.*|.*ttl|time.?to.?live|p?expir.*|until.*|[ep]x(at)?");
+    private static final Pattern NO_EXPIRY = Pattern.compile("(?i)-1|0|null");
+    private static final Pattern DATABASE = Pattern.compile("(?i)db|database");
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
     private static final Pattern OTHER_TYPE =
-            caseInsensitive("hash|list|z?set|sortedset|stream|ReJSON-RL");
+            Pattern.compile("(?i)hash|list|z?set|sortedset|stream|ReJSON-RL");
     /** The last four are Redis object encodings, which say nothing about the file's encoding. */
-    private static final Pattern PLAIN = caseInsensitive("utf-?8|text|string|raw|embstr|int");
+    private static final Pattern PLAIN = Pattern.compile("(?i)utf-?8|text|string|raw|embstr|int");
     /** Events written by kv follow that have no value to write. */
-    private static final Pattern NON_WRITE_EVENT = caseInsensitive("deleted|gap|collection");
+    private static final Pattern NON_WRITE_EVENT = Pattern.compile("(?i)deleted|gap|collection");
 
     private final int database;
     private final List<String> ignored;
@@ -58,10 +58,6 @@ final class EntryFields {
         this.database = database;
         this.ignored = ignored.stream().map(EntryFields::normalized).toList();
         this.warn = warn;
-    }
-
-    private static Pattern caseInsensitive(String regex) {
-        return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
     }
 
     static String normalized(String name) {

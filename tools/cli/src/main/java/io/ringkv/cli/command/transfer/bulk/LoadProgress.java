@@ -76,8 +76,7 @@ final class LoadProgress {
 
     void warnOnce(String warning) {
         if (warned.add(warning)) {
-            transfer.clearLine();
-            options.printMessage(warning);
+            transfer.print(warning);
         }
     }
 

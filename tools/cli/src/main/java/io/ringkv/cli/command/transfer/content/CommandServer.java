@@ -37,7 +37,7 @@ public interface CommandServer {
             @Override
             public CompletableFuture<RespValue> send(List<byte[]> command) {
                 return ProtocolAccess.send(client, ClientCall.request(command), timeout)
-                        .thenApply(CommandServer::parse);
+                        .thenApply(reply -> parse(reply, reply.isError(ErrorCode.TOO_LARGE)));
             }
 
             @Override
@@ -49,8 +49,9 @@ public interface CommandServer {
         };
     }
 
-    private static RespValue parse(Reply reply) {
-        return reply.isError(ErrorCode.TOO_LARGE)
+    /** @param isCommandError whether the reply is an error that is returned; any other is thrown */
+    static RespValue parse(Reply reply, boolean isCommandError) {
+        return isCommandError
                 ? new RespValue(
                         RespValue.Type.ERROR,
                         reply.text().getBytes(StandardCharsets.UTF_8),

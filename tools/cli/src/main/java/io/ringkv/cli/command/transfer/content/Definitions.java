@@ -1,6 +1,5 @@
 package io.ringkv.cli.command.transfer.content;
 
-import io.ringkv.cli.command.cluster.ClusterClient;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.model.index.Indexes;
@@ -12,11 +11,9 @@ import io.ringkv.redis.rdb.IndexCommands;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.search.schema.IndexEncoding;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 
 /** Reads and writes the function libraries and the search indexes of a Redis or a RingKV cluster. */
@@ -36,13 +33,8 @@ public final class Definitions {
             Reply reply = Window.await(
                     LoadRequests.send(client.database(0), ClientCall.request(command), timeout));
             int exitCode = ExitCode.of(reply);
-            return exitCode == ExitCode.REJECTED || exitCode == ExitCode.NOT_ALLOWED
-                    ? new RespValue(
-                            RespValue.Type.ERROR,
-                            reply.text().getBytes(StandardCharsets.UTF_8),
-                            List.of())
-                    : RespValue.parse(Objects.requireNonNull(
-                            ClusterClient.throwIfError(reply).block()));
+            return CommandServer.parse(
+                    reply, exitCode == ExitCode.REJECTED || exitCode == ExitCode.NOT_ALLOWED);
         });
     }
 

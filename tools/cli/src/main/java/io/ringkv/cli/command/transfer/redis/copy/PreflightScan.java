@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /** Finds the keys that RingKV cannot store, before anything is written. */
 public final class PreflightScan {
@@ -123,7 +122,7 @@ public final class PreflightScan {
                         "cannot be copied: %s: %,d keys, such as %s",
                         entry.getKey(),
                         entry.getValue().keys,
-                        entry.getValue().examples.stream().collect(Collectors.joining(", "))))
+                        String.join(", ", entry.getValue().examples)))
                 .toList();
     }
 }
