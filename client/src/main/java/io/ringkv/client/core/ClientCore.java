@@ -321,9 +321,8 @@ public final class ClientCore implements ClientActor {
         public void wrongRole(long now, Call call) {
             call.waitUntil(now);
             if (redispatching) {
-                // The next server has the wrong role too. Avoid recursion; the next tick tries
-                // another
-                // server.
+                // The next server has the wrong role too. To avoid recursion, the next tick
+                // tries another.
                 waiting.add(call);
                 return;
             }
