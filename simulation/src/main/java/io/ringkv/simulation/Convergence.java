@@ -103,14 +103,11 @@ public final class Convergence {
 
     /** Throws {@link SafetyViolation} if two replicas of a slot differ in any byte. */
     public void requireEqualBytes() {
-        View view = cluster.view();
         for (RowSpace space : List.of(RowSpace.DATA, RowSpace.REQUEST, RowSpace.TOMBSTONE)) {
             Map<String, String> allRows = new TreeMap<>();
             for (SimHost node : cluster.members()) {
                 cluster.disks().rows(node, space).forEach((key, row) -> {
-                    int slot = Integer.parseInt(key.substring(0, key.indexOf(' ')));
-                    Assignment assignment = view.assignment(slot);
-                    if (assignment == null || assignment.voter(node.name()) == null) {
+                    if (!belongsOn(node, key)) {
                         return;
                     }
                     String before = allRows.putIfAbsent(key, row);
@@ -124,18 +121,20 @@ public final class Convergence {
     }
 
     private void requireEverywhere(RowSpace space, Map<String, String> allRows) {
-        View view = cluster.view();
         for (SimHost node : cluster.members()) {
             Map<String, String> rows = cluster.disks().rows(node, space);
             allRows.forEach((key, row) -> {
-                int slot = Integer.parseInt(key.substring(0, key.indexOf(' ')));
-                Assignment assignment = view.assignment(slot);
-                boolean belongs = assignment != null && assignment.voter(node.name()) != null;
-                if (belongs && !rows.containsKey(key)) {
+                if (belongsOn(node, key) && !rows.containsKey(key)) {
                     throw mismatch(space, key, row, node.name() + " has nothing");
                 }
             });
         }
+    }
+
+    private boolean belongsOn(SimHost node, String slotAndKey) {
+        int slot = Integer.parseInt(slotAndKey.substring(0, slotAndKey.indexOf(' ')));
+        Assignment assignment = cluster.view().assignment(slot);
+        return assignment != null && assignment.voter(node.name()) != null;
     }
 
     private static SafetyViolation replicasDiffer(String how) {

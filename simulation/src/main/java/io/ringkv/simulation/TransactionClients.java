@@ -1,8 +1,5 @@
 package io.ringkv.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.ringkv.hashing.Slots;
 import io.ringkv.simulation.check.AppendHistory;
 import io.ringkv.simulation.client.LibrarySender;
 import io.ringkv.simulation.client.RandomNodeSender;
@@ -21,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The clients that run transactions across slots, and the check of their common history. */
 final class TransactionClients {
@@ -39,12 +35,7 @@ final class TransactionClients {
     TransactionClients(World world, SimSettings settings, SimNetwork network, SimCluster cluster) {
         this.world = world;
         for (String prefix : List.of("text", SimTransactionClient.LIST_PREFIX)) {
-            Stream.iterate(0, i -> i + 1)
-                    .map(i -> prefix + i)
-                    .filter(key ->
-                            cluster.coordinators().slots().contains(Slots.of(key.getBytes(UTF_8))))
-                    .limit(KEYS_PER_TYPE)
-                    .forEach(keys::add);
+            cluster.keys(prefix).limit(KEYS_PER_TYPE).forEach(keys::add);
         }
         mgetClient = new SimMgetClient(
                 world,
@@ -62,10 +53,9 @@ final class TransactionClients {
                             host,
                             network,
                             cluster,
-                            settings.workload().duplicatePercent(),
+                            settings.workload().ids().duplicatePercent(),
                             random.split());
             clients.add(new SimTransactionClient(world, sender, random, keys, history));
-            host.boot(sender);
             if (settings.isStrict()) {
                 strictClients.add(new SimStrictClient(
                         "strict" + i, world, network, cluster.nodes(), keys, history));
@@ -97,8 +87,7 @@ final class TransactionClients {
         AppendHistory.Entry backup = history.begin(called, List.of());
         for (String key : keys) {
             if (!key.startsWith(SimTransactionClient.LIST_PREFIX)) {
-                List<String> ids = SimTransactionClient.idsIn(strings.getOrDefault(key, ""));
-                backup.read(key, ids.isEmpty() ? AppendHistory.NOTHING : ids.get(ids.size() - 1));
+                backup.read(key, SimTransactionClient.lastIdIn(strings.getOrDefault(key, "")));
             }
         }
         backup.succeeded(returned);

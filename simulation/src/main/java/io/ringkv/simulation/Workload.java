@@ -1,8 +1,5 @@
 package io.ringkv.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.client.IncrOrAppend;
@@ -22,7 +19,6 @@ import io.ringkv.simulation.client.SimPipelineClient;
 import io.ringkv.simulation.client.SimScanner;
 import io.ringkv.simulation.client.SimSubscriber;
 import io.ringkv.simulation.client.SimTransferClient;
-import io.ringkv.simulation.cluster.Replicas;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.history.Operation;
 import io.ringkv.simulation.messaging.MessagingClients;
@@ -49,7 +45,8 @@ final class Workload {
 
     private final World world;
     private final SimSettings settings;
-    private final Replicas replicas;
+    private final SimNetwork network;
+    private final SimCluster cluster;
     private final List<SimClient> clients = new ArrayList<>();
     private final List<String> keys = new ArrayList<>();
     private final SimScanner scanner;
@@ -79,60 +76,36 @@ final class Workload {
             Consumer<IncrOrAppend> additions) {
         this.world = world;
         this.settings = settings;
-        this.replicas = cluster.replicas();
+        this.network = network;
+        this.cluster = cluster;
         WorkloadSettings workload = settings.effectiveWorkload();
         for (int i = 0; i < workload.clients(); i++) {
-            SimHost host =
-                    new SimHost(world, "client" + i, 1, settings.cluster().driftPpm());
             SplittableRandom random = world.workload().split();
             RequestSender sender = i % 2 == 0
-                    ? new LibrarySender(host, network, cluster, random.split())
-                    : new RandomNodeSender(
-                            host, network, cluster, workload.duplicatePercent(), random.split());
-            SimClient client =
-                    new SimClient(i, world, sender, random, workload, operations, additions);
-            host.boot(sender);
-            clients.add(client);
+                    ? librarySender("client" + i, random.split())
+                    : randomNodeSender(
+                            "client" + i, workload.ids().duplicatePercent(), random.split());
+            clients.add(new SimClient(i, world, sender, random, workload, operations, additions));
         }
-        for (int i = 0; keys.size() < workload.keys(); i++) {
-            String key = "key" + i;
-            if (cluster.coordinators().slots().contains(Slots.of(key.getBytes(UTF_8)))) {
-                keys.add(key);
-            }
-        }
+        cluster.keys("key").limit(workload.keys()).forEach(keys::add);
         List<String> tags = List.copyOf(keys);
         if (keys.size() > 2 && world.stream("names").nextInt(3) == 0) {
             // The empty key is in slot 0, which every cluster has.
             keys.set(1, "");
             keys.set(2, "{" + keys.get(2) + "}" + "k".repeat(8_000));
         }
-        SimHost scannerHost =
-                new SimHost(world, "scanner", 1, settings.cluster().driftPpm());
-        RequestSender anyNode =
-                new RandomNodeSender(scannerHost, network, cluster, 0, world.stream("asker"));
-        scanner = new SimScanner(world, anyNode, keys, operations);
-        scannerHost.boot(anyNode);
-        SimHost expirerHost =
-                new SimHost(world, "expirer", 1, settings.cluster().driftPpm());
-        RequestSender library =
-                new LibrarySender(expirerHost, network, cluster, world.stream("library"));
-        expirer = new SimExpirer(world, library, keys, operations);
-        expirerHost.boot(library);
-        SimHost lockerHost = new SimHost(world, "locker", 1, settings.cluster().driftPpm());
-        RequestSender lockSender =
-                new RandomNodeSender(lockerHost, network, cluster, 0, world.stream("locks"));
+        RequestSender scanSender = randomNodeSender("scanner", 0, world.stream("asker"));
+        scanner = new SimScanner(world, scanSender, keys, operations);
+        RequestSender expirySender = librarySender("expirer", world.stream("library"));
+        expirer = new SimExpirer(world, expirySender, keys, operations);
+        RequestSender lockSender = randomNodeSender("locker", 0, world.stream("locks"));
         locker = new SimLocker(world, lockSender, keys.get(0), operations);
-        lockerHost.boot(lockSender);
-        SimHost counterHost = new SimHost(world, "pair", 1, settings.cluster().driftPpm());
-        RequestSender counterSender =
-                new RandomNodeSender(counterHost, network, cluster, 0, world.stream("pair"));
+        RequestSender counterSender = randomNodeSender("pair", 0, world.stream("pair"));
         counterPair = evicts
                 ? null
                 : new SimCounterPair(
                         world, counterSender, cluster.coordinators().slots());
-        counterHost.boot(counterSender);
-        collections =
-                evicts || !settings.usesCollections() ? null : collectionClient(network, cluster);
+        collections = evicts || !settings.usesCollections() ? null : collectionClient();
         messaging = evicts || !settings.usesMessages()
                 ? null
                 : new MessagingClients(world, network, cluster, settings.checksEventOrder());
@@ -147,7 +120,7 @@ final class Workload {
                 : new SimFlusher(world, network, cluster);
         searcher =
                 evicts || !settings.usesSearch() ? null : new SimSearcher(world, network, cluster);
-        SimHost backupHost = new SimHost(world, "backup", 1, settings.cluster().driftPpm());
+        SimHost backupHost = host("backup");
         backup = new SimBackup(
                 world, network.of(backupHost), cluster.nodes(), keys, counterPair, operations);
         if (transactions != null) {
@@ -155,8 +128,7 @@ final class Workload {
         }
         backupHost.boot(backup);
         int database = world.stream("databases").nextInt(2);
-        SimHost subscriberHost =
-                new SimHost(world, "follower", 1, settings.cluster().driftPpm());
+        SimHost subscriberHost = host("follower");
         subscriber = new SimSubscriber(
                 world,
                 network.of(subscriberHost),
@@ -164,16 +136,14 @@ final class Workload {
                 invariants,
                 world.stream("followed").nextInt(4) == 0 ? database : 0);
         subscriberHost.boot(subscriber);
-        liveCopy = settings.usesLiveCopy() ? liveCopy(network, cluster, operations) : null;
+        liveCopy = settings.usesLiveCopy() ? liveCopy(operations) : null;
         for (int i = 0; i < TRANSFER_CLIENTS && !evicts; i++) {
-            SimHost host = new SimHost(world, "mover" + i, 1, settings.cluster().driftPpm());
+            String name = "mover" + i;
             SplittableRandom random = world.stream("moves" + i);
             RequestSender sender = switch (i % 3) {
-                case 0 -> new LibrarySender(host, network, cluster, random);
-                case 1 ->
-                    new RandomNodeSender(
-                            host, network, cluster, workload.duplicatePercent(), random);
-                default -> new RespRequestSender(host, network, cluster.nodes(), random);
+                case 0 -> librarySender(name, random);
+                case 1 -> randomNodeSender(name, workload.ids().duplicatePercent(), random);
+                default -> new RespRequestSender(host(name), network, cluster.nodes(), random);
             };
             transferClients.add(new SimTransferClient(
                     FIRST_TRANSFER_CLIENT_ID + i,
@@ -182,12 +152,23 @@ final class Workload {
                     keys.get(0),
                     database,
                     operations));
-            host.boot(sender);
         }
     }
 
-    private SimLiveCopy liveCopy(
-            SimNetwork network, SimCluster cluster, Consumer<Operation> operations) {
+    private SimHost host(String name) {
+        return new SimHost(world, name, 1, settings.cluster().driftPpm());
+    }
+
+    private RequestSender librarySender(String name, SplittableRandom random) {
+        return new LibrarySender(host(name), network, cluster, random);
+    }
+
+    private RequestSender randomNodeSender(
+            String name, int duplicatePercent, SplittableRandom random) {
+        return new RandomNodeSender(host(name), network, cluster, duplicatePercent, random);
+    }
+
+    private SimLiveCopy liveCopy(Consumer<Operation> operations) {
         SimHost host = new SimHost(world, "copy", 1, 0);
         SimLiveCopy copy =
                 new SimLiveCopy(world, network.of(host), cluster.nodes(), keys, operations);
@@ -212,11 +193,8 @@ final class Workload {
         return liveCopy;
     }
 
-    private SimCollectionClient collectionClient(SimNetwork network, SimCluster cluster) {
-        SimHost host = new SimHost(world, "collector", 1, settings.cluster().driftPpm());
-        RequestSender sender =
-                new RandomNodeSender(host, network, cluster, 0, world.stream("collector"));
-        host.boot(sender);
+    private SimCollectionClient collectionClient() {
+        RequestSender sender = randomNodeSender("collector", 0, world.stream("collector"));
         return new SimCollectionClient(
                 world, sender, settings.hunted() == Rule.C2 || settings.hunted() == Rule.C3);
     }
@@ -251,12 +229,12 @@ final class Workload {
     /** Starts the clients, which send requests until the given time. */
     void start(long end) {
         scheduleRound(end);
-        scanner.scanUntil(end);
-        expirer.expireUntil(end);
+        scanner.runUntil(end);
+        expirer.runUntil(end);
         transferClients.forEach(transferClient -> transferClient.runUntil(end));
-        locker.lockUntil(end);
+        locker.runUntil(end);
         if (counterPair != null) {
-            counterPair.countUntil(end);
+            counterPair.runUntil(end);
         }
         if (collections != null) {
             collections.runUntil(end);
@@ -279,7 +257,7 @@ final class Workload {
         if (flusher != null) {
             flusher.runUntil(end);
         }
-        backup.backUpUntil(end);
+        backup.runUntil(end);
     }
 
     /**
@@ -290,7 +268,7 @@ final class Workload {
             return;
         }
         if (!transferClients.isEmpty()) {
-            transferClients.get(0).audit(replicas);
+            transferClients.get(0).audit(cluster.replicas());
         }
         WorkloadSettings workload = settings.workload();
         String hot = keys.get(world.workload().nextInt(keys.size()));

@@ -47,13 +47,13 @@ final class AcknowledgedByMajority extends Invariant {
         Version version = stored.row().version();
         if (stored.synced() || !synced) {
             held.computeIfAbsent(key, any -> new HashMap<>())
-                    .merge(stored.disk(), version, AcknowledgedByMajority::newer);
+                    .merge(stored.disk(), version, Invariant::newer);
         }
         if (!stored.synced()) {
             disksWithRow(key).add(stored.disk());
         }
         if (stored.row().isTombstone()) {
-            newestTombstone.merge(key, version, AcknowledgedByMajority::newer);
+            newestTombstone.merge(key, version, Invariant::newer);
         }
     }
 
@@ -79,10 +79,6 @@ final class AcknowledgedByMajority extends Invariant {
                     newestPurged.getOrDefault(
                             StoredRow.nameOf(request.slot(), request.key()), Version.NONE));
         }
-    }
-
-    private static Version newer(Version one, Version other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.ringkv.simulation.check;
 import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.NodeBacklog;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.View;
 
@@ -12,6 +13,10 @@ import java.util.List;
 public abstract class Invariant {
     final SafetyViolation broken(String how) {
         return new SafetyViolation(getClass().getSimpleName() + ": " + how);
+    }
+
+    static Version newer(Version one, Version other) {
+        return one.compareTo(other) > 0 ? one : other;
     }
 
     /** A disk stored a row. */

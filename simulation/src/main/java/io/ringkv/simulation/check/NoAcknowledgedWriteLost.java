@@ -15,10 +15,7 @@ final class NoAcknowledgedWriteLost extends Invariant {
     @Override
     void stored(StoredRow stored) {
         if (stored.row().isTombstone()) {
-            newestTombstone.merge(
-                    stored.name(),
-                    stored.row().version(),
-                    (old, added) -> added.compareTo(old) > 0 ? added : old);
+            newestTombstone.merge(stored.name(), stored.row().version(), Invariant::newer);
         }
     }
 

@@ -59,8 +59,7 @@ public final class NoEarlyExpiry extends Invariant {
     void replied(CompletedRequest completed) {
         Version version = completed.version();
         if (completed.request().verb().writes() && completed.reply().isOk() && version != null) {
-            acknowledged.merge(
-                    completed.key(), version, (old, now) -> now.compareTo(old) > 0 ? now : old);
+            acknowledged.merge(completed.key(), version, Invariant::newer);
         }
     }
 }

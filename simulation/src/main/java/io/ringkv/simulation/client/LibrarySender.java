@@ -5,17 +5,13 @@ import io.ringkv.client.core.ClientCore;
 import io.ringkv.client.core.ClientRequest;
 import io.ringkv.client.core.ClientSettings;
 import io.ringkv.client.core.Route;
-import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
-import io.ringkv.protocol.view.Address;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /** Sends requests through the client library's core, which knows the view and retries requests where that is safe. */
@@ -28,9 +24,9 @@ public final class LibrarySender implements RequestSender {
     public LibrarySender(
             SimHost host, SimNetwork network, SimCluster cluster, SplittableRandom random) {
         this.host = host;
-        List<Address> seeds = new ArrayList<>();
-        cluster.nodes().forEach(node -> seeds.add(new Address(node.name(), node.port())));
-        this.core = new ClientCore(ClientSettings.of(host.name(), seeds), network.of(host), random);
+        this.core = new ClientCore(
+                ClientSettings.of(host.name(), cluster.addresses()), network.of(host), random);
+        host.boot(core);
     }
 
     @Override
@@ -57,50 +53,5 @@ public final class LibrarySender implements RequestSender {
                 outcome.failed();
             }
         });
-    }
-
-    @Override
-    public void start(long now) {
-        core.start(now);
-    }
-
-    @Override
-    public void accepted(long now, long connection) {
-        core.accepted(now, connection);
-    }
-
-    @Override
-    public void request(long now, long connection, long sequence, Request request) {
-        core.request(now, connection, sequence, request);
-    }
-
-    @Override
-    public void connected(long now, long connection) {
-        core.connected(now, connection);
-    }
-
-    @Override
-    public void reply(long now, long connection, Reply reply) {
-        core.reply(now, connection, reply);
-    }
-
-    @Override
-    public void push(long now, long connection, Push push) {
-        core.push(now, connection, push);
-    }
-
-    @Override
-    public void disconnected(long now, long connection) {
-        core.disconnected(now, connection);
-    }
-
-    @Override
-    public void tick(long now) {
-        core.tick(now);
-    }
-
-    @Override
-    public void endTurn(long now) {
-        core.endTurn(now);
     }
 }

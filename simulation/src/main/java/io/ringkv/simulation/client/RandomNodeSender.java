@@ -6,6 +6,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
+import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -24,7 +26,7 @@ import java.util.TreeSet;
  * retried at other nodes until its outcome is known; the outcome of a write without an id stays unknown. A request may
  * be delivered once more after its reply.
  */
-public final class RandomNodeSender implements RequestSender {
+public final class RandomNodeSender implements RequestSender, ClientActor {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
     private static final int TRIES_MAX = 6;
     private static final long DUPLICATE_DELAY_NANOS_MAX = 5_000_000_000L;
@@ -61,6 +63,7 @@ public final class RandomNodeSender implements RequestSender {
         this.nodes = cluster.nodes();
         this.random = random;
         this.name = Integer.toHexString(random.nextInt());
+        host.boot(this);
     }
 
     @Override
@@ -150,7 +153,7 @@ public final class RandomNodeSender implements RequestSender {
     }
 
     private Outcome finish() {
-        Outcome ended = java.util.Objects.requireNonNull(outcome);
+        Outcome ended = Objects.requireNonNull(outcome);
         current = null;
         outcome = null;
         return ended;

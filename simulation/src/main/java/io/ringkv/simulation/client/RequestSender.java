@@ -3,22 +3,22 @@ package io.ringkv.simulation.client;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.actor.ClientActor;
 
 /**
  * Sends a simulated client's requests to the cluster, through the client library's core or directly to a random node.
+ * A sender starts as the process of its host when it is created.
  */
-public interface RequestSender extends ClientActor {
-    /** Receives the outcome of a request, once. */
+public interface RequestSender {
+    /** Receives the outcome of a request, once. Only a client that keeps track of its writes needs more than the reply. */
     interface Outcome {
         /** The request got a reply that is not an error. */
         void replied(Reply reply);
 
         /** Nothing was applied. */
-        void failed();
+        default void failed() {}
 
         /** The request may have been applied, or may still be. */
-        void unknown();
+        default void unknown() {}
     }
 
     /**

@@ -8,7 +8,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RespArray;
-import io.ringkv.redis.wire.RespCursor;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
@@ -31,13 +30,11 @@ public final class RespRequestSender implements RequestSender {
     private static final long TIMEOUT_NANOS = 8_000_000_000L;
 
     private final SimHost host;
-    private final SimNetwork network;
     private final List<SimHost> nodes;
     private final SplittableRandom random;
     private final List<RespValue> replies = new ArrayList<>();
     private final ByteBuf pipeline = Unpooled.buffer();
-    private long connection = -1;
-    private boolean connected;
+    private final SimRedisConnection connection;
     private boolean watching;
     private int commands;
     private long deadline;
@@ -47,9 +44,10 @@ public final class RespRequestSender implements RequestSender {
     public RespRequestSender(
             SimHost host, SimNetwork network, List<SimHost> nodes, SplittableRandom random) {
         this.host = host;
-        this.network = network;
         this.nodes = nodes;
         this.random = random;
+        this.connection = new SimRedisConnection(host, network, this::received, this::closed);
+        connection.onTick(this::checkTimeout);
     }
 
     @Override
@@ -80,11 +78,8 @@ public final class RespRequestSender implements RequestSender {
             commands++;
             pipeline.writeBytes(next.requiredValue());
         }
-        if (connection < 0) {
-            connection = network.connectResp(
-                    host, nodes.get(random.nextInt(nodes.size())), this::receive);
-        }
-        flush();
+        connection.ensureOpen(nodes, random);
+        connection.send(ByteBufUtil.getBytes(pipeline));
     }
 
     private void addTransaction(List<Request> parts) {
@@ -114,25 +109,10 @@ public final class RespRequestSender implements RequestSender {
         commands++;
     }
 
-    private void flush() {
-        if (connected && pipeline.isReadable()) {
-            network.send(connection, pipeline.copy());
-            pipeline.clear();
-        }
-    }
-
-    private void receive(ByteBuf bytes) {
-        while (bytes.isReadable()) {
-            RespCursor cursor = new RespCursor(ByteBufUtil.getBytes(bytes));
-            try {
-                replies.add(cursor.read());
-            } catch (IllegalArgumentException incomplete) {
-                return;
-            }
-            bytes.skipBytes(cursor.position());
-            if (replies.size() == commands) {
-                complete(Objects.requireNonNull(request));
-            }
+    private void received(RespValue reply) {
+        replies.add(reply);
+        if (replies.size() == commands) {
+            complete(Objects.requireNonNull(request));
         }
     }
 
@@ -177,39 +157,19 @@ public final class RespRequestSender implements RequestSender {
         return callback;
     }
 
-    @Override
-    public void connected(long now, long opened) {
-        connected |= opened == connection;
-        flush();
-    }
-
-    @Override
-    public void reply(long now, long from, Reply reply) {
-        throw new IllegalStateException(
-                "a Redis client got a reply of the text protocol: " + reply);
-    }
-
-    @Override
-    public void disconnected(long now, long closed) {
-        if (closed != connection) {
-            return;
-        }
-        boolean mayBeApplied = connected && request != null && request.changes();
-        connection = -1;
-        connected = false;
+    private void closed() {
         watching = false;
-        if (mayBeApplied) {
+        if (request != null && request.changes() && connection.isSent()) {
             finish().unknown();
         } else if (request != null) {
             finish().failed();
         }
     }
 
-    @Override
-    public void tick(long now) {
+    private void checkTimeout() {
         if (request != null && host.world().now() >= deadline) {
-            network.of(host).close(connection);
-            disconnected(now, connection);
+            connection.close();
+            closed();
         }
     }
 }

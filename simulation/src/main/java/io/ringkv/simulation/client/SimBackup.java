@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -26,7 +25,7 @@ import java.util.function.Consumer;
  * that request. So each key of a backup is a read in the history, and related keys must be consistent. At the first
  * error, the client aborts the backup and starts a new one.
  */
-public final class SimBackup implements ClientActor {
+public final class SimBackup extends PacedClient implements ClientActor {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -5;
 
@@ -39,13 +38,11 @@ public final class SimBackup implements ClientActor {
         void backedUp(long called, long returned, Map<String, String> values);
     }
 
-    private final World world;
     private final Network network;
     private final List<SimHost> nodes;
     private final List<String> keys;
     private final @Nullable SimCounterPair pair;
     private final Consumer<Operation> history;
-    private final SplittableRandom random;
 
     private final SnapshotReader reader;
     /** The values of database 0. */
@@ -72,13 +69,12 @@ public final class SimBackup implements ClientActor {
             List<String> keys,
             @Nullable SimCounterPair pair,
             Consumer<Operation> history) {
-        this.world = world;
+        super(world, world.stream("backups"), PAUSE_NANOS_MAX);
         this.network = network;
         this.nodes = nodes;
         this.keys = keys;
         this.pair = pair;
         this.history = history;
-        this.random = world.stream("backups");
         this.reader = new SnapshotReader(world, network);
     }
 
@@ -86,20 +82,19 @@ public final class SimBackup implements ClientActor {
         listener = another;
     }
 
-    /** Takes one backup after another until the given time. */
-    public void backUpUntil(long end) {
-        if (world.now() >= end) {
-            return;
-        }
-        if (connection == NONE && !reader.isReading()) {
-            SimHost any = nodes.get(random.nextInt(nodes.size()));
-            values.clear();
-            sums.clear();
-            called = world.now();
-            deadline = world.now() + TIMEOUT_NANOS;
-            connection = network.connectToShard(any.name(), any.port(), 0);
-        }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> backUpUntil(end));
+    @Override
+    public boolean idle() {
+        return connection == NONE && !reader.isReading();
+    }
+
+    @Override
+    protected void sendNext() {
+        SimHost any = nodes.get(random.nextInt(nodes.size()));
+        values.clear();
+        sums.clear();
+        called = world.now();
+        deadline = world.now() + TIMEOUT_NANOS;
+        connection = network.connectToShard(any.name(), any.port(), 0);
     }
 
     private void disconnect() {
@@ -159,16 +154,7 @@ public final class SimBackup implements ClientActor {
         for (String key : keys) {
             String value = values.get(key);
             if (value != null) {
-                history.accept(new Operation(
-                        CLIENT,
-                        Operation.Kind.GET,
-                        key,
-                        null,
-                        null,
-                        value,
-                        Operation.Status.OK,
-                        called,
-                        returned));
+                history.accept(Operation.read(CLIENT, key, value, called, returned));
             }
         }
     }

@@ -111,12 +111,12 @@ public final class SimClient implements RequestSender.Outcome {
             return;
         }
         int roll = random.nextInt(100);
-        int puts = workload.getPercent() + workload.putPercent();
-        if (roll < workload.getPercent()) {
+        int puts = workload.mix().getPercent() + workload.mix().putPercent();
+        if (roll < workload.mix().getPercent()) {
             get();
         } else if (roll < puts) {
             put(Operation.Kind.PUT, Request.builder(Verb.PUT));
-        } else if (roll < puts + workload.casPercent()) {
+        } else if (roll < puts + workload.mix().casPercent()) {
             compareAndSet();
         } else if (onlyExpires(key)) {
             get();
@@ -156,7 +156,8 @@ public final class SimClient implements RequestSender.Outcome {
         kind = Operation.Kind.GET;
         usesExists = rareRandom.nextInt(10) == 0;
         Request.Builder request = Request.builder(usesExists ? Verb.EXISTS : Verb.GET);
-        if (workload.levelAllPercent() > 0 && random.nextInt(100) < workload.levelAllPercent()) {
+        if (workload.levelAll().getPercent() > 0
+                && random.nextInt(100) < workload.levelAll().getPercent()) {
             request.option(Option.LEVEL, "all");
         }
         send(request.argument(key), false);
@@ -214,13 +215,13 @@ public final class SimClient implements RequestSender.Outcome {
     }
 
     private void write(Request.Builder request) {
-        if (rareRandom.nextInt(100) < workload.writeAllPercent()) {
+        if (rareRandom.nextInt(100) < workload.levelAll().writePercent()) {
             request.option(Option.LEVEL, "all");
         }
         if (kind != Operation.Kind.CAS && rareRandom.nextInt(3) == 0) {
             request.option(Option.GET);
         }
-        send(request, random.nextInt(100) < workload.idPercent());
+        send(request, random.nextInt(100) < workload.ids().percent());
     }
 
     private void send(Request.Builder request, boolean withId) {

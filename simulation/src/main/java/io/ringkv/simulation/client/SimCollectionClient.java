@@ -13,7 +13,6 @@ import io.ringkv.simulation.world.World;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  * bitmap and a JSON document. The odd fields have deadlines, and a Bloom filter has all numbers so far. A script moves the window, and checks before that they agree. Large moves run in the background and stage
  * their pages. Between moves, copies of the collections are made, renamed, overwritten, deleted and left to expire.
  */
-public final class SimCollectionClient implements RequestSender.Outcome {
+public final class SimCollectionClient extends RequestClient implements RequestSender.Outcome {
     private static final int DATABASE = 2;
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
     private static final List<String> KEYS =
@@ -81,9 +80,6 @@ public final class SimCollectionClient implements RequestSender.Outcome {
             return last
             """;
 
-    private final World world;
-    private final RequestSender sender;
-    private final SplittableRandom random;
     private final boolean isBusy;
 
     /** The bounds of the last number. The upper one includes moves with an unknown outcome. */
@@ -94,42 +90,37 @@ public final class SimCollectionClient implements RequestSender.Outcome {
     /** How many numbers the request in flight adds; -1 if it is not a move. */
     private int adding;
 
-    private boolean inFlight;
     private long checks;
 
     /** @param isBusy whether to send one large command after the other, so that faults hit their staging */
     public SimCollectionClient(World world, RequestSender sender, boolean isBusy) {
+        super(world, sender, world.stream("collections"), PAUSE_NANOS_MAX / (isBusy ? 10 : 1));
         this.isBusy = isBusy;
-        this.world = world;
-        this.sender = sender;
-        this.random = world.stream("collections");
     }
 
-    /** Keeps sending requests until the given time. */
-    public void runUntil(long end) {
-        if (world.now() >= end) {
-            return;
-        }
-        if (isBusy && !inFlight) {
-            String members = IntStream.range(0, 1_500)
-                    .mapToObj(i -> " " + i + " " + random.nextInt(2_000))
-                    .collect(Collectors.joining());
-            adding = -1;
-            String pairs = IntStream.range(0, 100)
-                    .mapToObj(i -> " text" + i + " " + i)
-                    .collect(Collectors.joining());
-            send(Request.builder(Verb.BATCH)
-                    .parts(Stream.of("ZADD copy0" + members, "MSET" + pairs)
-                            .map(command -> Request.builder(Verb.CALL)
-                                    .value(RespArray.encode(words(command)))
-                                    .build())
-                            .toList()));
-        } else if (!inFlight && random.nextBoolean()) {
+    @Override
+    protected void sendNext() {
+        if (isBusy) {
+            sendLargeBatch();
+        } else if (random.nextBoolean()) {
             move(random.nextInt(8) == 0 ? 80 : random.nextInt(6));
-        } else if (!inFlight) {
+        } else {
             changeCopies();
         }
-        world.after(random.nextLong(PAUSE_NANOS_MAX / (isBusy ? 10 : 1)), () -> runUntil(end));
+    }
+
+    private void sendLargeBatch() {
+        adding = -1;
+        String members = IntStream.range(0, 1_500)
+                .mapToObj(i -> " " + i + " " + random.nextInt(2_000))
+                .collect(Collectors.joining());
+        String pairs = IntStream.range(0, 100)
+                .mapToObj(i -> " text" + i + " " + i)
+                .collect(Collectors.joining());
+        send(Request.builder(Verb.BATCH)
+                .parts(List.of(
+                        call("ZADD copy0" + members).build(),
+                        call("MSET" + pairs).build())));
     }
 
     /** With a count of 0, this checks the collections. */
@@ -145,15 +136,13 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         adding = -1;
         String source = KEYS.get(random.nextInt(KEYS.size()));
         String copy = "copy" + random.nextInt(2);
-        Request.Builder call = Request.builder(Verb.CALL);
         send(
                 switch (random.nextInt(13)) {
                     case 0 -> Request.builder(Verb.PUT).argument(copy).value(bytes("text"));
                     case 1 -> Request.builder(Verb.DELETE).argument(copy);
-                    case 2 -> call.value(RespArray.encode(words("PEXPIRE " + copy + " 500")));
-                    case 3 -> call.value(RespArray.encode(words("RENAME copy0 copy1")));
-                    case 4 ->
-                        call.value(RespArray.encode(words("ZUNIONSTORE " + copy + " 2 zset set")));
+                    case 2 -> call("PEXPIRE " + copy + " 500");
+                    case 3 -> call("RENAME copy0 copy1");
+                    case 4 -> call("ZUNIONSTORE " + copy + " 2 zset set");
                     case 5 ->
                         Request.builder(Verb.PUT)
                                 .argument("text")
@@ -162,21 +151,22 @@ public final class SimCollectionClient implements RequestSender.Outcome {
                         Request.builder(Verb.APPEND)
                                 .argument("text")
                                 .value(bytes("paged".repeat(200)));
-                    case 7 -> call.value(RespArray.encode(words("BITOP NOT " + copy + " bits")));
+                    case 7 -> call("BITOP NOT " + copy + " bits");
                     case 8 ->
-                        call.value(RespArray.encode(words("HSETEX " + copy + " PX 700 FIELDS 40"
+                        call("HSETEX " + copy + " PX 700 FIELDS 40"
                                 + IntStream.range(0, 40)
                                         .mapToObj(i -> " short" + i + " lived")
-                                        .collect(Collectors.joining()))));
-                    default ->
-                        call.value(RespArray.encode(
-                                words("COPY " + source + " " + copy + " REPLACE")));
+                                        .collect(Collectors.joining()));
+                    default -> call("COPY " + source + " " + copy + " REPLACE");
                 });
     }
 
     private void send(Request.Builder request) {
-        inFlight = true;
-        sender.submit(request.option(Option.DB, DATABASE).build(), random.nextBoolean(), this);
+        submit(request.option(Option.DB, DATABASE).build(), random.nextBoolean(), this);
+    }
+
+    private static Request.Builder call(String command) {
+        return Request.builder(Verb.CALL).value(RespArray.encode(words(command)));
     }
 
     private static List<byte[]> words(String text) {
@@ -187,13 +177,8 @@ public final class SimCollectionClient implements RequestSender.Outcome {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    public boolean idle() {
-        return !inFlight;
-    }
-
     @Override
     public void replied(Reply reply) {
-        inFlight = false;
         if (adding < 0) {
             return;
         }
@@ -214,12 +199,6 @@ public final class SimCollectionClient implements RequestSender.Outcome {
 
     @Override
     public void failed() {
-        inFlight = false;
         lastAtMost -= Math.max(0, adding);
-    }
-
-    @Override
-    public void unknown() {
-        inFlight = false;
     }
 }

@@ -11,18 +11,14 @@ import io.ringkv.simulation.world.World;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.SplittableRandom;
 
 /**
  * A client that increments one counter and, only after the reply, a second counter in another slot. So the second
  * counter never exceeds the first, whatever happens to the requests.
  */
-public final class SimCounterPair implements RequestSender.Outcome {
+public final class SimCounterPair extends RequestClient implements RequestSender.Outcome {
     private static final long PAUSE_NANOS_MAX = 30_000_000L;
 
-    private final World world;
-    private final RequestSender sender;
-    private final SplittableRandom random;
     private final String first;
     private final String second;
     /** A lower bound of the first counter. */
@@ -31,13 +27,10 @@ public final class SimCounterPair implements RequestSender.Outcome {
     private long secondAtMost;
 
     private boolean addsToSecond;
-    private boolean inFlight;
 
     /** @param slots the slots of the cluster */
     public SimCounterPair(World world, RequestSender sender, SlotSet slots) {
-        this.world = world;
-        this.sender = sender;
-        this.random = world.stream("counters");
+        super(world, sender, world.stream("counters"), PAUSE_NANOS_MAX);
         this.first = key("first", slots);
         this.second = key("second", slots.without(SlotSet.parse("" + slotOf(first))));
     }
@@ -54,30 +47,15 @@ public final class SimCounterPair implements RequestSender.Outcome {
         return Slots.of(key.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Keeps incrementing until the given time. */
-    public void countUntil(long end) {
-        if (world.now() >= end) {
-            return;
-        }
-        if (!inFlight) {
-            add();
-        }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> countUntil(end));
-    }
-
-    private void add() {
-        inFlight = true;
+    @Override
+    protected void sendNext() {
         addsToSecond = secondAtMost < firstAtLeast;
         secondAtMost += addsToSecond ? 1 : 0;
         Request add = Request.builder(Verb.INCR)
                 .option(Option.TIMEOUT, "2s")
                 .argument(addsToSecond ? second : first)
                 .build();
-        sender.submit(add, true, this);
-    }
-
-    public boolean idle() {
-        return !inFlight;
+        submit(add, true, this);
     }
 
     /** Throws if these values cannot be a snapshot of one moment. */
@@ -92,21 +70,14 @@ public final class SimCounterPair implements RequestSender.Outcome {
 
     @Override
     public void replied(Reply reply) {
-        inFlight = false;
         if (!addsToSecond) {
             firstAtLeast = Math.max(firstAtLeast + 1, reply.longField("value", 0));
-            add();
+            sendNext();
         }
     }
 
     @Override
     public void failed() {
-        inFlight = false;
         secondAtMost -= addsToSecond ? 1 : 0;
-    }
-
-    @Override
-    public void unknown() {
-        inFlight = false;
     }
 }

@@ -9,63 +9,48 @@ import io.ringkv.simulation.world.World;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
  * A client that changes the TTL of keys without changing their values. Each reply includes the current value, so it is
- * recorded in the history as a read.
+ * recorded in the history as a read. A request without a reply is not recorded, because the value stays the same.
  */
-public final class SimExpirer implements RequestSender.Outcome {
+public final class SimExpirer extends RequestClient implements RequestSender.Outcome {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -3;
 
     private static final long PAUSE_NANOS_MAX = 400_000_000L;
     private static final int TTL_MILLIS_MAX = 3_000;
 
-    private final World world;
-    private final RequestSender sender;
-    private final SplittableRandom random;
     private final List<String> keys;
     private final Consumer<Operation> history;
     private String key = "";
     private long called;
-    private boolean inFlight;
 
     /** @param keys all keys that clients use */
     public SimExpirer(
             World world, RequestSender sender, List<String> keys, Consumer<Operation> history) {
-        this.world = world;
-        this.sender = sender;
-        this.random = world.stream("expirer");
+        super(world, sender, world.stream("expirer"), PAUSE_NANOS_MAX);
         this.keys = keys.stream().filter(SimClient::onlyExpires).toList();
         this.history = history;
     }
 
-    /** Keeps changing TTLs until the given time. */
-    public void expireUntil(long end) {
-        if (world.now() >= end || keys.isEmpty()) {
-            return;
+    @Override
+    public void runUntil(long end) {
+        if (!keys.isEmpty()) {
+            super.runUntil(end);
         }
-        if (!inFlight) {
-            changeTtl();
-        }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> expireUntil(end));
     }
 
-    public boolean idle() {
-        return !inFlight;
-    }
-
-    private void changeTtl() {
+    @Override
+    protected void sendNext() {
         key = keys.get(random.nextInt(keys.size()));
         Request.Builder request = random.nextBoolean()
                 ? Request.builder(Verb.PERSIST)
                 : Request.builder(Verb.EXPIRE)
                         .option(Option.TTL, 1 + random.nextInt(TTL_MILLIS_MAX) + "ms");
         called = world.now();
-        inFlight = true;
-        sender.submit(
+        submit(
                 request.argument(key)
                         .option(Option.GET)
                         .option(Option.TIMEOUT, "2s")
@@ -76,31 +61,12 @@ public final class SimExpirer implements RequestSender.Outcome {
 
     @Override
     public void replied(Reply reply) {
-        inFlight = false;
         byte[] found = reply.block();
-        boolean existsOnly = reply.isOk() && found == null;
-        // The reply to a retried request lacks the value. That the key exists is recorded as a
-        // failed compare-and-set that expects the key to be absent.
-        history.accept(new Operation(
-                CLIENT,
-                existsOnly ? Operation.Kind.CAS : Operation.Kind.GET,
-                key,
-                null,
-                null,
-                found == null ? null : new String(found, StandardCharsets.UTF_8),
-                existsOnly ? Operation.Status.CONFLICT : Operation.Status.OK,
-                called,
-                world.now()));
-    }
-
-    @Override
-    public void failed() {
-        inFlight = false;
-    }
-
-    /** The value stays the same in either case. */
-    @Override
-    public void unknown() {
-        inFlight = false;
+        String value = found == null ? null : new String(found, StandardCharsets.UTF_8);
+        // The reply to a retried request lacks the value.
+        history.accept(
+                reply.isOk() && value == null
+                        ? Operation.exists(CLIENT, key, called, world.now())
+                        : Operation.read(CLIENT, key, value, called, world.now()));
     }
 }

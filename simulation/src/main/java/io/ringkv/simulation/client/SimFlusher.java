@@ -7,14 +7,13 @@ import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
 
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
  * A Redis client that writes numbered rounds to all keys of its own database, and flushes it now and then. It sees a flush that
  * is partial, is undone, takes later writes with it, or leaves a wrong count.
  */
-public final class SimFlusher {
+public final class SimFlusher extends PacedClient {
     private static final long PAUSE_NANOS_MAX = 600_000_000L;
     private static final int DATABASE = 7;
 
@@ -35,9 +34,7 @@ public final class SimFlusher {
             redis.call('select', 8)
             """;
 
-    private final World world;
     private final SimCluster cluster;
-    private final SplittableRandom random;
     private final SimRedisConnection connection;
 
     /** The rounds without a reply, which may take effect at any time. */
@@ -53,31 +50,21 @@ public final class SimFlusher {
     private long oldestRound;
 
     public SimFlusher(World world, SimNetwork network, SimCluster cluster) {
-        this.world = world;
+        super(world, world.stream("flusher"), PAUSE_NANOS_MAX);
         this.cluster = cluster;
-        this.random = world.stream("flusher");
         this.connection = new SimRedisConnection(
                 world, network, "flusher", this::received, () -> pendingReplies = 0);
     }
 
-    public void runUntil(long end) {
-        if (world.now() < end) {
-            if (idle()) {
-                send();
-            }
-            world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
-        }
-    }
-
+    @Override
     public boolean idle() {
         return pendingReplies == 0;
     }
 
-    private void send() {
+    @Override
+    protected void sendNext() {
         pendingReplies = 2;
-        if (!connection.isOpen()) {
-            connection.open(cluster.nodes().get(random.nextInt(cluster.nodes().size())));
-        }
+        connection.ensureOpen(cluster.nodes(), random);
         connection.send("SELECT " + DATABASE);
         isFlushing = random.nextInt(3) == 0;
         if (isFlushing) {

@@ -217,16 +217,7 @@ public final class SimLiveCopy implements ClientActor {
         for (String key : keys) {
             String value = copy.lastingString(key);
             if (value != null) {
-                history.accept(new Operation(
-                        CLIENT,
-                        Operation.Kind.GET,
-                        key,
-                        null,
-                        null,
-                        value,
-                        Operation.Status.OK,
-                        asOf,
-                        world.now()));
+                history.accept(Operation.read(CLIENT, key, value, asOf, world.now()));
             }
         }
     }

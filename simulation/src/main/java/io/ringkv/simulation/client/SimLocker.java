@@ -11,14 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
  * A client that acquires a lock with a TTL and polls whether the lock still exists. It always reads the lock together
  * with another key, because multi-key operations have their own expiry check.
  */
-public final class SimLocker implements RequestSender.Outcome {
+public final class SimLocker extends RequestClient implements RequestSender.Outcome {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -4;
 
@@ -26,22 +25,16 @@ public final class SimLocker implements RequestSender.Outcome {
     private static final int TTL_MILLIS_MAX = 2_000;
     private static final int ACQUIRE_ONE_IN = 10;
 
-    private final World world;
-    private final RequestSender sender;
-    private final SplittableRandom random;
     private final String lock;
     private final String otherKey;
     private final Consumer<Operation> history;
     private @Nullable String newHolder;
     private long count;
     private long called;
-    private boolean inFlight;
 
     /** @param tag the hash tag that determines the lock's slot */
     public SimLocker(World world, RequestSender sender, String tag, Consumer<Operation> history) {
-        this.world = world;
-        this.sender = sender;
-        this.random = world.stream("locker");
+        super(world, sender, world.stream("locker"), PAUSE_NANOS_MAX);
         this.otherKey = "{" + tag + "}beside";
         String name = "{" + tag + "}lock";
         while (!SimClient.mayExpire(name)) {
@@ -51,22 +44,11 @@ public final class SimLocker implements RequestSender.Outcome {
         this.history = history;
     }
 
-    /** Keeps acquiring and reading the lock until the given time. */
-    public void lockUntil(long end) {
-        if (world.now() >= end) {
-            return;
-        }
-        if (!inFlight) {
-            inFlight = true;
-            called = world.now();
-            newHolder = random.nextInt(ACQUIRE_ONE_IN) == 0 ? "holder" + ++count : null;
-            sender.submit(newHolder == null ? readLock() : acquire(newHolder), false, this);
-        }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> lockUntil(end));
-    }
-
-    public boolean idle() {
-        return !inFlight;
+    @Override
+    protected void sendNext() {
+        called = world.now();
+        newHolder = random.nextInt(ACQUIRE_ONE_IN) == 0 ? "holder" + ++count : null;
+        submit(newHolder == null ? readLock() : acquire(newHolder), false, this);
     }
 
     private Request acquire(String holder) {
@@ -105,13 +87,12 @@ public final class SimLocker implements RequestSender.Outcome {
 
     /** Records a pending operation as unknown at the end of the run. */
     public void abandon() {
-        if (inFlight) {
+        if (!idle()) {
             unknown();
         }
     }
 
     private void end(Operation.Status status, @Nullable String found) {
-        inFlight = false;
         history.accept(new Operation(
                 CLIENT,
                 newHolder == null ? Operation.Kind.GET : Operation.Kind.PUT,

@@ -8,17 +8,14 @@ import io.ringkv.simulation.world.World;
 
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** Reads the strings of {@link SimTransactionClient} with plain {@code MGET}s, through any node. */
-public final class SimMgetClient {
+public final class SimMgetClient extends PacedClient {
     private static final long PAUSE_NANOS_MAX = 100_000_000L;
     private static final int PIPELINE_DEPTH = 3;
 
-    private final World world;
     private final List<SimHost> nodes;
-    private final SplittableRandom random;
     private final List<String> keys;
     private final AppendHistory history;
     private final SimRedisConnection connection;
@@ -31,28 +28,24 @@ public final class SimMgetClient {
             List<SimHost> nodes,
             List<String> keys,
             AppendHistory history) {
-        this.world = world;
+        super(world, world.stream("mget"), PAUSE_NANOS_MAX);
         this.nodes = nodes;
-        this.random = world.stream("mget");
         this.keys = keys;
         this.history = history;
         this.connection =
-                new SimRedisConnection(world, network, "mget", this::received, this::closed);
+                new SimRedisConnection(world, network, "mget", this::received, () -> inFlight = 0);
     }
 
-    /** Keeps sending requests until the given time. */
-    public void runUntil(long end) {
-        if (world.now() >= end) {
-            return;
-        }
-        if (!connection.isOpen()) {
-            connection.open(nodes.get(random.nextInt(nodes.size())));
-        }
-        if (inFlight < PIPELINE_DEPTH) {
-            inFlight++;
-            connection.send("MGET " + String.join(" ", keys));
-        }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
+    @Override
+    public boolean idle() {
+        return inFlight < PIPELINE_DEPTH;
+    }
+
+    @Override
+    protected void sendNext() {
+        connection.ensureOpen(nodes, random);
+        inFlight++;
+        connection.send("MGET " + String.join(" ", keys));
     }
 
     private void received(RespValue reply) {
@@ -66,10 +59,5 @@ public final class SimMgetClient {
             }
             history.checkWhole(values);
         }
-    }
-
-    private void closed() {
-
-        inFlight = 0;
     }
 }

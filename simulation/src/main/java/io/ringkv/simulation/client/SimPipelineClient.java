@@ -15,14 +15,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
  * A Redis client that pipelines reads and writes of its own keys, and never retries. It knows every reply in advance, so
  * it sees a command that is lost, repeated or reordered. An error without an {@link #isExcused excuse} fails the run too.
  */
-public final class SimPipelineClient {
+public final class SimPipelineClient extends PacedClient {
 
     private static final long PAUSE_NANOS_MAX = 150_000_000L;
     private static final int DEPTH_MAX = 8;
@@ -39,10 +38,8 @@ public final class SimPipelineClient {
 
     private record Expected(String command, String reply) {}
 
-    private final World world;
     private final SimCluster cluster;
     private final List<String> tags;
-    private final SplittableRandom random;
     private final SimRedisConnection connection;
     private final Deque<Expected> expected = new ArrayDeque<>();
     private final Map<String, Long> values = new TreeMap<>();
@@ -62,26 +59,21 @@ public final class SimPipelineClient {
             SimNetwork network,
             SimCluster cluster,
             List<String> tags) {
-        this.world = world;
+        super(world, world.stream("pipelines"), PAUSE_NANOS_MAX);
         this.cluster = cluster;
         this.tags = tags;
         this.requestIdLifeNanos = settings.sessionLifeNanos() / 4 * 3;
-        this.random = world.stream("pipelines");
         this.connection = new SimRedisConnection(
                 world, network, "pipelines", this::received, expected::clear);
     }
 
+    @Override
     public void runUntil(long end) {
         noticeRestarts();
-        if (world.now() >= end) {
-            return;
-        }
-        if (idle()) {
-            sendPipeline();
-        }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
+        super.runUntil(end);
     }
 
+    @Override
     public boolean idle() {
         return expected.isEmpty();
     }
@@ -97,13 +89,14 @@ public final class SimPipelineClient {
         processesSeen = processes;
     }
 
-    private void sendPipeline() {
+    @Override
+    protected void sendNext() {
         sentAt = world.now();
         if (!connection.isOpen()) {
             // Commands of the last connection may still take effect, so this one uses new keys.
             generation++;
             values.clear();
-            connection.open(cluster.nodes().get(random.nextInt(cluster.nodes().size())));
+            connection.open(cluster.randomNode(random));
             send("OK", "SELECT " + (random.nextInt(3) == 0 ? DATABASE : 0));
         }
         for (int left = random.nextInt(DEPTH_MAX); left >= 0; left--) {

@@ -13,6 +13,8 @@ import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -25,6 +27,8 @@ public final class SimRedisConnection implements ClientActor {
     private final Runnable onClosed;
     private long connection = -1;
     private boolean isConnected;
+    private boolean isSent;
+    private Runnable onTick = () -> {};
 
     public SimRedisConnection(
             World world,
@@ -32,11 +36,21 @@ public final class SimRedisConnection implements ClientActor {
             String name,
             Consumer<RespValue> onValue,
             Runnable onClosed) {
-        this.host = new SimHost(world, name, 1, 0);
+        this(new SimHost(world, name, 1, 0), network, onValue, onClosed);
+    }
+
+    SimRedisConnection(
+            SimHost host, SimNetwork network, Consumer<RespValue> onValue, Runnable onClosed) {
+        this.host = host;
         this.network = network;
         this.onValue = onValue;
         this.onClosed = onClosed;
         host.boot(this);
+    }
+
+    /** Lets the owner of the connection check its timeouts. */
+    void onTick(Runnable action) {
+        onTick = action;
     }
 
     /** Whether the connection is open, or is being opened. */
@@ -48,14 +62,29 @@ public final class SimRedisConnection implements ClientActor {
         connection = network.connectResp(host, node, this::receive);
     }
 
+    /** Opens the connection to a random node, unless it is open. */
+    public void ensureOpen(List<SimHost> nodes, SplittableRandom random) {
+        if (!isOpen()) {
+            open(nodes.get(random.nextInt(nodes.size())));
+        }
+    }
+
     /** Sends a command whose words are separated by spaces, followed by words that may contain spaces. */
     public void send(String command, String... more) {
-        RespArray.write(
-                Stream.concat(Stream.of(command.split(" ")), Stream.of(more))
-                        .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                        .toList(),
-                unsent);
+        send(RespArray.encode(Stream.concat(Stream.of(command.split(" ")), Stream.of(more))
+                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                .toList()));
+    }
+
+    void send(byte[] commands) {
+        unsent.writeBytes(commands);
+        isSent = false;
         flush();
+    }
+
+    /** Whether the last commands have left this client, even if the connection has closed since. */
+    boolean isSent() {
+        return isSent;
     }
 
     /** Cancels a wait as a client that disconnects does, but still receives the reply. */
@@ -82,6 +111,7 @@ public final class SimRedisConnection implements ClientActor {
         if (isConnected && unsent.isReadable()) {
             network.send(connection, unsent.copy());
             unsent.clear();
+            isSent = true;
         }
     }
 
@@ -121,6 +151,6 @@ public final class SimRedisConnection implements ClientActor {
 
     @Override
     public void tick(long now) {
-        // The owner of the connection has the timeouts.
+        onTick.run();
     }
 }

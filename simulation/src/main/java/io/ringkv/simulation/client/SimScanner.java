@@ -26,7 +26,7 @@ import java.util.function.IntSupplier;
  * A client that lists all keys, page by page, and sometimes counts them. A page reads each key of its range, so the
  * history gets a read for each key: of its value, of its existence only, or of its absence.
  */
-public final class SimScanner implements RequestSender.Outcome {
+public final class SimScanner extends RequestClient implements RequestSender.Outcome {
     /** The client id in the history; distinct from the ids of the workload clients. */
     private static final int CLIENT = -2;
 
@@ -35,9 +35,6 @@ public final class SimScanner implements RequestSender.Outcome {
 
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
 
-    private final World world;
-    private final RequestSender sender;
-    private final SplittableRandom random;
     private final SplittableRandom countRandom;
     private final List<String> keys;
     private final Consumer<Operation> history;
@@ -49,35 +46,28 @@ public final class SimScanner implements RequestSender.Outcome {
 
     private String cursor = "";
     private long called;
-    private boolean inFlight;
     private IntSupplier moreKeys = () -> 0;
     private boolean isCounting;
 
     /** @param keys all keys that clients use */
     public SimScanner(
             World world, RequestSender sender, List<String> keys, Consumer<Operation> history) {
-        this.world = world;
-        this.sender = sender;
-        this.random = world.stream("scanner");
+        super(world, sender, world.stream("scanner"), PAUSE_NANOS_MAX);
         this.countRandom = world.stream("counts");
         this.keys = keys;
         this.history = history;
     }
 
-    /** Keeps scanning until the given time. */
-    public void scanUntil(long end) {
-        if (world.now() >= end) {
-            return;
-        }
-        if (!inFlight && cursor.isEmpty() && countRandom.nextInt(4) == 0) {
+    @Override
+    protected void sendNext() {
+        if (!cursor.isEmpty()) {
+            page();
+        } else if (countRandom.nextInt(4) == 0) {
             count();
-        } else if (!inFlight) {
-            if (cursor.isEmpty()) {
-                begin();
-            }
+        } else {
+            begin();
             page();
         }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> scanUntil(end));
     }
 
     /** Allows for the keys of a client that creates more during the run. */
@@ -85,15 +75,10 @@ public final class SimScanner implements RequestSender.Outcome {
         moreKeys = keysMax;
     }
 
-    public boolean idle() {
-        return !inFlight;
-    }
-
     private void count() {
         isCounting = true;
-        inFlight = true;
         Request.Builder count = Request.builder(Verb.COUNT).option(Option.TIMEOUT, "2s");
-        sender.submit((backwards ? count.option(Option.SAMPLE) : count).build(), false, this);
+        submit((backwards ? count.option(Option.SAMPLE) : count).build(), false, this);
     }
 
     private void checkCount(long found) {
@@ -123,13 +108,11 @@ public final class SimScanner implements RequestSender.Outcome {
             scan.option(Option.VALUES).option(Option.TYPE, "string");
         }
         called = world.now();
-        inFlight = true;
-        sender.submit(scan.build(), false, this);
+        submit(scan.build(), false, this);
     }
 
     @Override
     public void replied(Reply page) {
-        inFlight = false;
         if (isCounting) {
             isCounting = false;
             checkCount(page.longField("keys", -1));
@@ -163,19 +146,10 @@ public final class SimScanner implements RequestSender.Outcome {
 
     private Operation observed(String key, @Nullable ListedKey found) {
         byte[] value = found == null ? null : found.value();
-        boolean existsOnly = found != null && value == null;
-        // That a key exists is recorded as a failed compare-and-set that expects the key to be
-        // absent.
-        return new Operation(
-                CLIENT,
-                existsOnly ? Operation.Kind.CAS : Operation.Kind.GET,
-                key,
-                null,
-                null,
-                value == null ? null : text(value),
-                existsOnly ? Operation.Status.CONFLICT : Operation.Status.OK,
-                called,
-                world.now());
+        return found != null && value == null
+                ? Operation.exists(CLIENT, key, called, world.now())
+                : Operation.read(
+                        CLIENT, key, value == null ? null : text(value), called, world.now());
     }
 
     private static String text(byte[] bytes) {
@@ -184,7 +158,6 @@ public final class SimScanner implements RequestSender.Outcome {
 
     @Override
     public void failed() {
-        inFlight = false;
         isCounting = false;
     }
 

@@ -65,9 +65,7 @@ public final class SimStrictClient {
         if (idle() && connection.isOpen() && random.nextInt(10) == 0) {
             connection.close();
         }
-        if (!connection.isOpen()) {
-            connection.open(nodes.get(random.nextInt(nodes.size())));
-        }
+        connection.ensureOpen(nodes, random);
         for (int left = random.nextInt(DEPTH_MAX);
                 left >= 0 && inFlight.size() < 2 * DEPTH_MAX;
                 left--) {
@@ -119,11 +117,8 @@ public final class SimStrictClient {
                 entry,
                 reply -> {
                     for (int i = 0; i < strings.size(); i++) {
-                        List<String> ids = SimTransactionClient.idsIn(
-                                reply.elements().get(i).text());
-                        entry.read(
-                                strings.get(i),
-                                ids.isEmpty() ? AppendHistory.NOTHING : ids.get(ids.size() - 1));
+                        String value = reply.elements().get(i).text();
+                        entry.read(strings.get(i), SimTransactionClient.lastIdIn(value));
                     }
                 },
                 "MGET " + String.join(" ", strings));

@@ -12,7 +12,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.ClientActor;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.simulation.check.Invariants;
@@ -69,11 +68,7 @@ public final class SimSubscriber implements ClientActor {
         this.invariants = invariants;
         this.database = database;
         this.random = world.stream("follower");
-        this.settings = ClientSettings.of(
-                "follower",
-                cluster.nodes().stream()
-                        .map(node -> new Address(node.name(), node.port()))
-                        .toList());
+        this.settings = ClientSettings.of("follower", cluster.addresses());
     }
 
     /** Whether the subscription has a cursor, and so receives every change from now on. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Appends to and reads strings and lists in different slots, for an {@link AppendHistory}: with single commands, with
  * batches, and with scripts that declare only their first key.
  */
-public final class SimTransactionClient implements RequestSender.Outcome {
+public final class SimTransactionClient extends RequestClient {
     /** The keys with this prefix are lists, and the others are strings. */
     public static final String LIST_PREFIX = "list";
 
@@ -42,13 +42,8 @@ public final class SimTransactionClient implements RequestSender.Outcome {
             return replies
             """;
 
-    private final World world;
-    private final RequestSender sender;
-    private final SplittableRandom random;
     private final List<String> keys;
     private final AppendHistory history;
-    private @Nullable Consumer<Reply> onReply;
-    private Runnable onFailure = () -> {};
 
     public SimTransactionClient(
             World world,
@@ -56,24 +51,13 @@ public final class SimTransactionClient implements RequestSender.Outcome {
             SplittableRandom random,
             List<String> keys,
             AppendHistory history) {
-        this.world = world;
-        this.sender = sender;
-        this.random = random;
+        super(world, sender, random, PAUSE_NANOS_MAX);
         this.keys = keys;
         this.history = history;
     }
 
-    /** Keeps sending requests until the given time. */
-    public void runUntil(long end) {
-        if (world.now() < end) {
-            if (idle()) {
-                send();
-            }
-            world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
-        }
-    }
-
-    private void send() {
+    @Override
+    protected void sendNext() {
         List<String> unused = new ArrayList<>(keys);
         List<String> used = Stream.generate(() -> unused.remove(random.nextInt(unused.size())))
                 .limit(random.nextInt(1, 4))
@@ -84,23 +68,30 @@ public final class SimTransactionClient implements RequestSender.Outcome {
                 .map(key -> command(key, appends.contains(key) ? entry.id() : null))
                 .toList();
         boolean isScript = used.size() > 1 && random.nextBoolean();
-        onFailure = entry::failed;
-        onReply = reply -> {
-            List<RespValue> values = isScript ? parse(reply.block()).elements() : valuesOf(reply);
-            if (values.size() != used.size()
-                    || values.stream().anyMatch(value -> value.firstError() != null)) {
-                history.violated(entry + " has the reply "
-                        + values.stream().map(RespValue::text).toList());
-                return;
-            }
-            for (int i = 0; i < used.size(); i++) {
-                record(entry, used.get(i), appends.contains(used.get(i)), values.get(i));
-            }
-            entry.succeeded(world.now());
-        };
         Request request =
                 isScript ? script(used.get(0), commands, appends.isEmpty()) : batch(commands);
-        sender.submit(request, request.writes() && random.nextBoolean(), this);
+        submit(request, request.writes() && random.nextBoolean(), new RequestSender.Outcome() {
+            @Override
+            public void replied(Reply reply) {
+                List<RespValue> values =
+                        isScript ? parse(reply.block()).elements() : valuesOf(reply);
+                if (values.size() != used.size()
+                        || values.stream().anyMatch(value -> value.firstError() != null)) {
+                    history.violated(entry + " has the reply "
+                            + values.stream().map(RespValue::text).toList());
+                    return;
+                }
+                for (int i = 0; i < used.size(); i++) {
+                    record(entry, used.get(i), appends.contains(used.get(i)), values.get(i));
+                }
+                entry.succeeded(world.now());
+            }
+
+            @Override
+            public void failed() {
+                entry.failed();
+            }
+        });
     }
 
     /** @param id null for a read */
@@ -168,14 +159,19 @@ public final class SimTransactionClient implements RequestSender.Outcome {
     /** Reads all ids of a key. The consumer is not called if the request fails. */
     public void readAll(String key, Consumer<List<String>> consumer) {
         boolean isList = key.startsWith(LIST_PREFIX);
-        onFailure = () -> {};
-        onReply = reply -> consumer.accept(
-                isList
-                        ? parse(reply.block()).elements().stream()
-                                .map(RespValue::text)
-                                .toList()
-                        : idsIn(parse(reply.block()).text()));
-        sender.submit(call(isList ? "LRANGE " + key + " 0 -1" : "GET " + key), false, this);
+        submit(call(isList ? "LRANGE " + key + " 0 -1" : "GET " + key), false, reply -> {
+            RespValue value = parse(reply.block());
+            consumer.accept(
+                    isList
+                            ? value.elements().stream().map(RespValue::text).toList()
+                            : idsIn(value.text()));
+        });
+    }
+
+    /** Returns the last id in the value of a string. */
+    public static String lastIdIn(String value) {
+        List<String> ids = idsIn(value);
+        return ids.isEmpty() ? AppendHistory.NOTHING : ids.get(ids.size() - 1);
     }
 
     /** Returns the ids in the value of a string. */
@@ -185,27 +181,5 @@ public final class SimTransactionClient implements RequestSender.Outcome {
             ids.add(value.substring(at, at + ID_LENGTH));
         }
         return ids;
-    }
-
-    public boolean idle() {
-        return onReply == null;
-    }
-
-    @Override
-    public void replied(Reply reply) {
-        Consumer<Reply> consumer = Objects.requireNonNull(onReply);
-        onReply = null;
-        consumer.accept(reply);
-    }
-
-    @Override
-    public void failed() {
-        onReply = null;
-        onFailure.run();
-    }
-
-    @Override
-    public void unknown() {
-        onReply = null;
     }
 }

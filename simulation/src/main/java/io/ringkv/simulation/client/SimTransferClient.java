@@ -22,14 +22,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
  * A bank test client: reads several accounts atomically, and transfers amounts between them. The history models all
  * accounts as one register, so that a partly applied transfer or a non-atomic read is not linearizable.
  */
-public final class SimTransferClient implements RequestSender.Outcome {
+public final class SimTransferClient extends RequestClient implements RequestSender.Outcome {
     private static final int ACCOUNTS = 3;
     /** A compare-and-set: writes the second half of its arguments if the accounts hold the first half. */
     private static final String CAS_SCRIPT = """
@@ -51,9 +50,6 @@ public final class SimTransferClient implements RequestSender.Outcome {
     private static final long PAUSE_NANOS_MAX = 300_000_000L;
 
     private final int id;
-    private final World world;
-    private final RequestSender sender;
-    private final SplittableRandom random;
     private final LongScripts scripts;
     private final List<String> accounts = new ArrayList<>();
     private final String register;
@@ -68,7 +64,6 @@ public final class SimTransferClient implements RequestSender.Outcome {
     private boolean scripted;
     private long writeCount;
     private long invokedAt;
-    private boolean inFlight;
 
     /**
      * @param tag in database 0, the hash tag of the accounts
@@ -81,10 +76,8 @@ public final class SimTransferClient implements RequestSender.Outcome {
             String tag,
             int database,
             Consumer<Operation> history) {
+        super(world, sender, world.stream("mover" + id), PAUSE_NANOS_MAX);
         this.id = id;
-        this.world = world;
-        this.sender = sender;
-        this.random = world.stream("mover" + id);
         this.scripts = new LongScripts(world.stream("scripts" + id));
         this.history = history;
         this.database = database;
@@ -94,48 +87,19 @@ public final class SimTransferClient implements RequestSender.Outcome {
         }
     }
 
-    /** Runs reads and transfers repeatedly until this time. */
-    public void runUntil(long end) {
-        if (world.now() >= end) {
+    @Override
+    protected void sendNext() {
+        if (scripts.isScriptCommandDue()) {
+            submit(scripts.killOrLoad(), false, reply -> {});
             return;
         }
-        if (!inFlight && scripts.isScriptCommandDue()) {
-            sendScriptCommand();
-        } else if (!inFlight) {
-            isTransfer = !watchPosition.isEmpty() && random.nextInt(3) > 0;
-            invokedAt = world.now();
-            inFlight = true;
-            if (isTransfer) {
-                transfer();
-            } else {
-                read();
-            }
+        isTransfer = !watchPosition.isEmpty() && random.nextInt(3) > 0;
+        invokedAt = world.now();
+        if (isTransfer) {
+            transfer();
+        } else {
+            read();
         }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
-    }
-
-    public boolean idle() {
-        return !inFlight;
-    }
-
-    private void sendScriptCommand() {
-        inFlight = true;
-        sender.submit(scripts.killOrLoad(), false, new RequestSender.Outcome() {
-            @Override
-            public void replied(Reply reply) {
-                inFlight = false;
-            }
-
-            @Override
-            public void failed() {
-                inFlight = false;
-            }
-
-            @Override
-            public void unknown() {
-                inFlight = false;
-            }
-        });
     }
 
     private void read() {
@@ -194,7 +158,7 @@ public final class SimTransferClient implements RequestSender.Outcome {
                 .value(new ScriptCall(false, scripts.maybeSlowedDown(CAS_SCRIPT), keys, values)
                         .encode())
                 .build();
-        sender.submit(eval.in(database), random.nextBoolean(), this);
+        submit(eval.in(database), random.nextBoolean(), this);
     }
 
     /** An empty account is sometimes deleted. Every value that is written is unique. */
@@ -250,7 +214,7 @@ public final class SimTransferClient implements RequestSender.Outcome {
                 .option(Option.TIMEOUT, "2s")
                 .parts(parts)
                 .build();
-        sender.submit(batch.in(database), withId, this);
+        submit(batch.in(database), withId, this);
     }
 
     @Override
@@ -290,13 +254,12 @@ public final class SimTransferClient implements RequestSender.Outcome {
 
     /** Records the operation in flight as unknown, at the end of the run. */
     public void abandon() {
-        if (inFlight) {
+        if (!idle()) {
             unknown();
         }
     }
 
     private void end(Operation.Status status) {
-        inFlight = false;
         boolean unknown = status == Operation.Status.UNKNOWN;
         history.accept(new Operation(
                 id,

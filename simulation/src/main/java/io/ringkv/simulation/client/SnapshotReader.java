@@ -9,6 +9,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.simulation.world.World;
 
 import java.util.ArrayDeque;
@@ -54,13 +55,8 @@ final class SnapshotReader {
         onPage = pages;
         onEnd = end;
         for (Item node : begun.items()) {
-            String address = node.word(2);
-            int colon = address.lastIndexOf(':');
-            remainingNodes.add(new NodeAddress(
-                    address.substring(0, colon),
-                    Integer.parseInt(address.substring(colon + 1)),
-                    0,
-                    true));
+            Address address = Address.parse(node.word(2));
+            remainingNodes.add(new NodeAddress(address.host(), address.port(), 0, true));
         }
         nextNode();
     }

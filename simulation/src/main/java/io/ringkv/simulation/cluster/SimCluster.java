@@ -1,6 +1,7 @@
 package io.ringkv.simulation.cluster;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.hashing.Slots;
 import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.NodeCore;
@@ -11,6 +12,7 @@ import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.view.Address;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.View;
@@ -25,12 +27,14 @@ import io.ringkv.simulation.world.World;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -138,6 +142,23 @@ public final class SimCluster {
         return nodes;
     }
 
+    public List<Address> addresses() {
+        return nodes.stream().map(node -> new Address(node.name(), node.port())).toList();
+    }
+
+    public SimHost randomNode(SplittableRandom random) {
+        return nodes.get(random.nextInt(nodes.size()));
+    }
+
+    /** Returns the keys of a prefix and a number that are in the slots of this cluster, without end. */
+    public Stream<String> keys(String prefix) {
+        return Stream.iterate(0, i -> i + 1).map(i -> prefix + i).filter(this::hasSlotOf);
+    }
+
+    public boolean hasSlotOf(String key) {
+        return coordinators.slots().contains(Slots.of(key.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** Returns all shards that have a directory. */
     public List<SimHost> members() {
         return members;
@@ -213,19 +234,16 @@ public final class SimCluster {
             shard(host.name()).start(start, health);
             core(host).diskFull(full.contains(node.name()));
             if (Shards.indexOf(host.name()) >= count) {
-                retireOnceRemoved(host, host.generation());
+                retireOnceRemoved(host);
             }
         }
     }
 
-    private void retireOnceRemoved(SimHost surplus, long generation) {
-        world.after(RETIRE_CHECK_NANOS, () -> {
-            if (surplus.generation() != generation) {
-                return;
-            }
+    private void retireOnceRemoved(SimHost surplus) {
+        surplus.later(RETIRE_CHECK_NANOS, () -> {
             Member self = shard(surplus.name()).self();
             if (self == null || self.state() != MemberState.REMOVED || stopping.contains(surplus)) {
-                retireOnceRemoved(surplus, generation);
+                retireOnceRemoved(surplus);
                 return;
             }
             trace.accept(surplus.name() + " is retired");

@@ -73,8 +73,7 @@ final class CoordinatorFaults {
     private void sendAsOperator(Verb verb, String... words) {
         Request.Builder request = Request.builder(verb);
         List.of(words).forEach(request::argument);
-        faultState.trace("operator request: " + request.build());
-        coordinators.sendAsOperator(request.build());
+        faultState.sendAsOperator(request);
     }
 
     private SimHost randomCoordinator(SplittableRandom random) {

@@ -35,7 +35,7 @@ final class DiskFaults {
     }
 
     boolean full(SplittableRandom random) {
-        SimHost node = nodes.randomNode(random);
+        SimHost node = cluster.randomNode(random);
         faultState.trace("the disk of " + node.name() + " is nearly full");
         cluster.diskFull(node, true);
         cluster.diskExhausted(node, random.nextInt(3) == 0);
@@ -47,7 +47,7 @@ final class DiskFaults {
     }
 
     boolean syncError(SplittableRandom random) {
-        SimHost node = nodes.randomNode(random);
+        SimHost node = cluster.randomNode(random);
         cluster.failSync(node, () -> {
             boolean fails = faultState.reserveReplicaLoss();
             if (fails) {
@@ -61,7 +61,7 @@ final class DiskFaults {
     }
 
     boolean powerCut(SplittableRandom random) {
-        SimHost node = nodes.randomNode(random);
+        SimHost node = cluster.randomNode(random);
         boolean happens = node.running() && faultState.reserveReplicaLoss();
         if (happens) {
             StoreHealth health = cluster.powerCut(node);
@@ -94,7 +94,7 @@ final class DiskFaults {
 
     /** Destroys a node's disk. The node restarts under the same name with an empty disk. */
     boolean wipe(SplittableRandom random) {
-        SimHost node = nodes.randomNode(random);
+        SimHost node = cluster.randomNode(random);
         boolean happens = node.running() && faultState.reserveReplicaLoss();
         if (happens) {
             faultState.trace("wipe " + node.name());
@@ -141,7 +141,7 @@ final class DiskFaults {
 
     /** Kills a node, copies its disk, restarts it, and later restores that stale copy. */
     boolean restoreOldCopy(SplittableRandom random) {
-        SimHost node = nodes.randomNode(random);
+        SimHost node = cluster.randomNode(random);
         if (!node.running() || !faultState.reserveReplicaLoss()) {
             return false;
         }

@@ -24,7 +24,6 @@ public final class FaultInjector {
     private final NetworkFaults links;
     private final CoordinatorFaults coordinator;
     private final MembershipFaults membership;
-    private boolean stopped;
 
     public FaultInjector(
             World world,
@@ -68,7 +67,7 @@ public final class FaultInjector {
 
     /** Injects a fault. If that is not possible yet, it tries again soon. */
     private void attempt(Fault fault, long mean, SplittableRandom random) {
-        if (stopped) {
+        if (faultState.isStopped()) {
             return;
         }
         if (inject(fault, random)) {
@@ -116,7 +115,6 @@ public final class FaultInjector {
 
     /** Stops all faults. Processes that are down restart as already scheduled. */
     public void stop() {
-        stopped = true;
         faultState.stop();
         cluster.nodes().forEach(node -> cluster.disks().of(node).failSync(() -> false));
         membership.settle();

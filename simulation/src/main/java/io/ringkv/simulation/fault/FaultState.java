@@ -1,5 +1,6 @@
 package io.ringkv.simulation.fault;
 
+import io.ringkv.protocol.Request;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.World;
 
@@ -34,6 +35,12 @@ final class FaultState {
 
     void trace(String what) {
         trace.accept(what);
+    }
+
+    void sendAsOperator(Request.Builder builder) {
+        Request request = builder.build();
+        trace("operator request: " + request);
+        cluster.coordinators().sendAsOperator(request);
     }
 
     /**

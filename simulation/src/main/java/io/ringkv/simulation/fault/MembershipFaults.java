@@ -58,19 +58,18 @@ final class MembershipFaults {
     }
 
     boolean drain(SplittableRandom random) {
-        String node =
-                cluster.nodes().get(random.nextInt(cluster.nodes().size())).name();
-        sendAsOperator(Request.builder(Verb.DRAIN).argument(node));
+        String node = cluster.randomNode(random).name();
+        faultState.sendAsOperator(Request.builder(Verb.DRAIN).argument(node));
         world.after(
                 randomDuration(random, 2 * UNDO_DELAY_NANOS_MAX),
-                () -> sendAsOperator(
+                () -> faultState.sendAsOperator(
                         Request.builder(Verb.DRAIN).option(Option.CANCEL).argument(node)));
         return true;
     }
 
     /** Gives a node another weight and zone. They take effect at its next start, however the current process exits. */
     boolean relocate(SplittableRandom random) {
-        SimHost node = nodes.randomNode(random);
+        SimHost node = cluster.randomNode(random);
         SimCluster.Site site =
                 new SimCluster.Site(1 + random.nextInt(3), ZONES.get(random.nextInt(ZONES.size())));
         faultState.trace(node.name() + " will restart with " + site);
@@ -83,7 +82,7 @@ final class MembershipFaults {
     }
 
     boolean reshard(SplittableRandom random) {
-        SimHost node = nodes.randomNode(random);
+        SimHost node = cluster.randomNode(random);
         boolean happens = node.running();
         if (happens) {
             int shards = 1 + random.nextInt(SHARDS_MAX);
@@ -113,7 +112,7 @@ final class MembershipFaults {
     /** Sets the replica count to the configured number, or one more. */
     boolean changeReplicas(SplittableRandom random) {
         int changeReplicas = settings.replicas() + random.nextInt(2);
-        sendAsOperator(
+        faultState.sendAsOperator(
                 Request.builder(Verb.SET_REPLICAS).argument(Integer.toString(changeReplicas)));
         return true;
     }
@@ -123,7 +122,7 @@ final class MembershipFaults {
      * few for the replica count.
      */
     boolean remove(SplittableRandom random) {
-        SimHost node = nodes.randomNode(random);
+        SimHost node = cluster.randomNode(random);
         boolean forced = random.nextBoolean();
         boolean possible = cluster.nodes().size() > settings.replicas();
         boolean happens = possible
@@ -131,8 +130,7 @@ final class MembershipFaults {
                 && removals.stream().noneMatch(removal -> removal.isRemoving(node))
                 && (!forced || faultState.reserveReplicaLoss());
         if (happens) {
-            Removal removal = new Removal(
-                    world, cluster, faultState, nodes, node, forced, this::sendAsOperator);
+            Removal removal = new Removal(world, cluster, faultState, nodes, node, forced);
             removals.add(removal);
             removal.begin();
         }
@@ -141,12 +139,12 @@ final class MembershipFaults {
 
     /** Pauses or cancels moves, and later resumes them. Every slot then starts a new term, as before a restore. */
     boolean interruptRebalance(SplittableRandom random) {
-        sendAsOperator(Request.builder(Verb.REBALANCE)
+        faultState.sendAsOperator(Request.builder(Verb.REBALANCE)
                 .option(Option.THROTTLE, random.nextLong(2_000))
                 .argument(random.nextBoolean() ? "PAUSE" : "CANCEL"));
         world.after(randomDuration(random, UNDO_DELAY_NANOS_MAX), () -> {
-            sendAsOperator(Request.builder(Verb.REBALANCE).argument("START"));
-            sendAsOperator(Request.builder(Verb.RAISE_EPOCH).argument("2000000000"));
+            faultState.sendAsOperator(Request.builder(Verb.REBALANCE).argument("START"));
+            faultState.sendAsOperator(Request.builder(Verb.RAISE_EPOCH).argument("2000000000"));
         });
         return true;
     }
@@ -156,14 +154,8 @@ final class MembershipFaults {
         removals.forEach(Removal::settle);
         cluster.coordinators()
                 .sendAsOperator(Request.builder(Verb.REBALANCE).argument("PLAN").build());
-        sendAsOperator(
+        faultState.sendAsOperator(
                 Request.builder(Verb.REBALANCE).option(Option.THROTTLE, 0).argument("START"));
         world.after(RETRY_NANOS, this::settle);
-    }
-
-    private void sendAsOperator(Request.Builder request) {
-        Request built = request.build();
-        faultState.trace("operator request: " + built);
-        cluster.coordinators().sendAsOperator(built);
     }
 }

@@ -49,7 +49,7 @@ final class NetworkFaults {
     }
 
     boolean cut(SplittableRandom random) {
-        SimHost from = nodes.randomNode(random);
+        SimHost from = cluster.randomNode(random);
         boolean bothWays = random.nextBoolean();
         faultState.trace("cut off " + from.name() + (bothWays ? " both ways" : " one way"));
         for (SimHost to : cluster.nodes()) {

@@ -22,17 +22,13 @@ final class NodeFaults {
         this.faultState = faultState;
     }
 
-    SimHost randomNode(SplittableRandom random) {
-        return cluster.nodes().get(random.nextInt(cluster.nodes().size()));
-    }
-
     /** Returns a uniformly random duration of at least 1 ms. */
     static long randomDuration(SplittableRandom random, long maxNanos) {
         return 1_000_000L + random.nextLong(maxNanos);
     }
 
     boolean crash(SplittableRandom random) {
-        SimHost node = randomNode(random);
+        SimHost node = cluster.randomNode(random);
         boolean happens = node.running();
         if (happens) {
             crash(node, randomDuration(random, DOWNTIME_NANOS_MAX));
@@ -47,7 +43,7 @@ final class NodeFaults {
     }
 
     boolean stop(SplittableRandom random) {
-        return stop(random, randomNode(random));
+        return stop(random, cluster.randomNode(random));
     }
 
     boolean stop(SplittableRandom random, SimHost node) {
@@ -60,7 +56,7 @@ final class NodeFaults {
     }
 
     boolean pause(SplittableRandom random) {
-        SimHost node = randomNode(random);
+        SimHost node = cluster.randomNode(random);
         faultState.trace("pause " + node.name());
         cluster.pause(node);
         world.after(randomDuration(random, PAUSE_NANOS_MAX), () -> cluster.resume(node));
@@ -68,7 +64,7 @@ final class NodeFaults {
     }
 
     boolean hang(SplittableRandom random) {
-        SimHost node = randomNode(random);
+        SimHost node = cluster.randomNode(random);
         faultState.trace("the disk of " + node.name() + " hangs");
         cluster.hang(node);
         world.after(randomDuration(random, PAUSE_NANOS_MAX), () -> cluster.resume(node));

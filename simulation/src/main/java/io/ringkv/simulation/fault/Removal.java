@@ -12,8 +12,6 @@ import io.ringkv.simulation.world.World;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.function.Consumer;
-
 /**
  * The removal of one node. An operator retries it, by force if the node's disk is lost, until the node is no longer a
  * member or the retries are used up. A removed node then rejoins with an empty disk; otherwise the removal is
@@ -31,7 +29,6 @@ final class Removal {
     private final NodeFaults nodes;
     private final SimHost node;
     private final boolean forced;
-    private final Consumer<Request.Builder> operator;
     private int tries;
     private boolean finished;
 
@@ -41,15 +38,13 @@ final class Removal {
             FaultState faultState,
             NodeFaults nodes,
             SimHost node,
-            boolean forced,
-            Consumer<Request.Builder> operator) {
+            boolean forced) {
         this.world = world;
         this.cluster = cluster;
         this.faultState = faultState;
         this.nodes = nodes;
         this.node = node;
         this.forced = forced;
-        this.operator = operator;
     }
 
     void begin() {
@@ -66,11 +61,11 @@ final class Removal {
         if (member != null && member.state() == MemberState.REMOVED) {
             rejoinEmpty();
         } else if (tries < TRIES) {
-            operator.accept(remove(member));
+            faultState.sendAsOperator(remove(member));
             scheduleRetry();
         } else if (tries < TRIES + CANCEL_TRIES) {
             restartIfDown(forced ? StoreHealth.EMPTY : StoreHealth.SUSPECT);
-            operator.accept(
+            faultState.sendAsOperator(
                     Request.builder(Verb.DRAIN).option(Option.CANCEL).argument(node.name()));
             scheduleRetry();
         } else {

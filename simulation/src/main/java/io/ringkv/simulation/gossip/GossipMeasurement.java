@@ -1,9 +1,11 @@
 package io.ringkv.simulation.gossip;
 
+import io.ringkv.node.core.cluster.gossip.Gossip;
 import io.ringkv.node.core.config.GossipSettings;
 import io.ringkv.protocol.view.View;
 
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 
 /**
  * The cost and the speed of gossip, for one cluster size and one packet loss rate. The run has three phases: one node
@@ -41,13 +43,13 @@ public record GossipMeasurement(
                 () -> cluster.nodes().stream()
                         .allMatch(node -> node.view().epoch() == newer.epoch()));
         long bytes = bytes(cluster);
-        long sent = sum(cluster, Kind.SENT);
-        long suspicions = sum(cluster, Kind.SUSPICIONS);
+        long sent = sum(cluster, Gossip::sent);
+        long suspicions = sum(cluster, Gossip::suspicions);
         cluster.seconds(seconds);
         double nodeSeconds = (double) size * seconds;
-        double messages = (sum(cluster, Kind.SENT) - sent) / nodeSeconds;
+        double messages = (sum(cluster, Gossip::sent) - sent) / nodeSeconds;
         double bytesSent = (bytes(cluster) - bytes) / nodeSeconds;
-        long falseSuspicionCount = sum(cluster, Kind.SUSPICIONS) - suspicions;
+        long falseSuspicionCount = sum(cluster, Gossip::suspicions) - suspicions;
         GossipNode deadNode = cluster.nodes().get(size - 1);
         deadNode.powerCut();
         String id = GossipCluster.id(size);
@@ -71,15 +73,10 @@ public record GossipMeasurement(
                 rest < 0 ? rest : first + rest);
     }
 
-    private enum Kind {
-        SENT,
-        SUSPICIONS
-    }
-
-    private static long sum(GossipCluster cluster, Kind kind) {
+    private static long sum(GossipCluster cluster, ToLongFunction<Gossip> counter) {
         return cluster.nodes().stream()
                 .map(GossipNode::gossip)
-                .mapToLong(gossip -> kind == Kind.SENT ? gossip.sent() : gossip.suspicions())
+                .mapToLong(counter)
                 .sum();
     }
 

@@ -146,14 +146,10 @@ final class Explanation {
 
     private boolean couldSee(List<Operation> before, Operation offending, @Nullable String value) {
         List<Operation> tried = new ArrayList<>(before);
-        tried.add(new Operation(
+        tried.add(Operation.read(
                 offending.client(),
-                Kind.GET,
                 offending.key(),
-                null,
-                null,
                 value,
-                Status.OK,
                 offending.called(),
                 offending.returned()));
         return isLinearizable(tried);

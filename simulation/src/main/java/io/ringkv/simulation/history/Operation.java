@@ -41,6 +41,18 @@ public record Operation(
         UNKNOWN
     }
 
+    /** Returns a successful get. The value is null for an absent key. */
+    public static Operation read(
+            int client, String key, @Nullable String value, long called, long returned) {
+        return new Operation(client, Kind.GET, key, null, null, value, Status.OK, called, returned);
+    }
+
+    /** Returns the observation that a key exists: a failed compare-and-set that expects the key to be absent. */
+    public static Operation exists(int client, String key, long called, long returned) {
+        return new Operation(
+                client, Kind.CAS, key, null, null, null, Status.CONFLICT, called, returned);
+    }
+
     public boolean overlaps(Operation other) {
         return called < other.returned && other.called < returned;
     }

@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -119,11 +118,7 @@ final class Unknowns {
                 equivalenceClass.mergedInto = unobserved;
             }
         }
-        for (Iterator<EquivalenceClass> each = live.iterator(); each.hasNext(); ) {
-            if (retiredClasses.contains(each.next())) {
-                each.remove();
-            }
-        }
+        live.removeAll(retiredClasses);
         return retiredClasses;
     }
 

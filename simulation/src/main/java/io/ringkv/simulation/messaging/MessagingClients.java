@@ -33,7 +33,6 @@ public final class MessagingClients {
         SimHost host = new SimHost(world, "producer", 1, 0);
         RequestSender producer =
                 new RandomNodeSender(host, network, cluster, 0, world.stream("producer"));
-        host.boot(producer);
         jobs = new SimJobQueue(context, producer);
         channel = new SimChannel(context, jobs);
         cache = new SimCache(context);

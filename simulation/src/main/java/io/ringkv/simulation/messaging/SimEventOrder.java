@@ -1,20 +1,17 @@
 package io.ringkv.simulation.messaging;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimHost;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Clients that check messages, blocking pops, keyless commands and invalidations against the order of commits. */
 public final class SimEventOrder {
@@ -55,13 +52,7 @@ public final class SimEventOrder {
         this.context = context;
         this.cluster = cluster;
         this.random = context.world().stream("order");
-        List<String> keys = Stream.iterate(0, i -> i + 1)
-                .map(i -> "order" + i)
-                .filter(key -> cluster.coordinators()
-                        .slots()
-                        .contains(Slots.of(key.getBytes(StandardCharsets.UTF_8))))
-                .limit(3)
-                .toList();
+        List<String> keys = cluster.keys("order").limit(3).toList();
         counter = keys.get(0);
         high = keys.get(1);
         low = keys.get(2);

@@ -27,6 +27,8 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A coordinator core with stub nodes. They register, reply to pings, send heartbeats, and report every term as active
@@ -40,7 +42,7 @@ final class ScriptedNodes implements Network {
     private final CountingLog log = new CountingLog();
     private final Deque<Runnable> arrived = new ArrayDeque<>();
     private final List<Integer> pushes = new ArrayList<>();
-    private final Map<Integer, Boolean> deadNodes = new LinkedHashMap<>();
+    private final Set<Integer> deadNodes = new TreeSet<>();
     private long now = 1_000 * SECOND;
     private long sequences;
     private long nextConnection = 1_000_000;
@@ -130,7 +132,7 @@ final class ScriptedNodes implements Network {
     /** Sends a heartbeat from each running node. */
     void heartbeats() {
         for (int node = 1; node <= size; node++) {
-            if (!deadNodes.containsKey(node)) {
+            if (!deadNodes.contains(node)) {
                 request(node, heartbeat(node));
             }
         }
@@ -157,12 +159,8 @@ final class ScriptedNodes implements Network {
 
     /** Stops a node's heartbeats. The others continue until the coordinator has declared the node DOWN. */
     void die(int node) {
-        deadNodes.put(node, true);
-        for (int i = 0; i < 8; i++) {
-            now += SECOND / 2;
-            heartbeats();
-            tick();
-        }
+        deadNodes.add(node);
+        seconds(4);
     }
 
     void seconds(int seconds) {

@@ -1,18 +1,18 @@
 package io.ringkv.simulation.search;
 
 import io.ringkv.redis.wire.RespValue;
+import io.ringkv.simulation.client.PacedClient;
 import io.ringkv.simulation.client.SimRedisConnection;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
 
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Overwrites and deletes one hash. After an unknown outcome it goes on with a new key, because that write may still happen. */
-final class DocumentWriter {
+final class DocumentWriter extends PacedClient {
     private static final long PAUSE_NANOS_MAX = 150_000_000L;
     private static final List<String> REFUSALS = List.of("TRYAGAIN ", "CLUSTERDOWN ", "OOM ");
 
@@ -20,9 +20,7 @@ final class DocumentWriter {
     private static final String IN_TRANSACTION =
             "redis.call('exists', KEYS[2]) return redis.call('hset', KEYS[1], unpack(ARGV))";
 
-    private final World world;
     private final SimCluster cluster;
-    private final SplittableRandom random;
     private final SimRedisConnection connection;
     private final Supplier<DocumentHistory> newKey;
     private final String otherKey;
@@ -36,9 +34,8 @@ final class DocumentWriter {
             String name,
             Supplier<DocumentHistory> newKey,
             String otherKey) {
-        this.world = world;
+        super(world, world.stream(name), PAUSE_NANOS_MAX);
         this.cluster = cluster;
-        this.random = world.stream(name);
         this.connection =
                 new SimRedisConnection(world, network, name, this::received, this::closed);
         this.newKey = newKey;
@@ -46,24 +43,15 @@ final class DocumentWriter {
         this.document = newKey.get();
     }
 
-    void runUntil(long end) {
-        if (world.now() < end) {
-            if (!inFlight) {
-                write();
-            }
-            world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
-        }
-    }
-
-    boolean idle() {
+    @Override
+    public boolean idle() {
         return !inFlight;
     }
 
-    private void write() {
+    @Override
+    protected void sendNext() {
         inFlight = true;
-        if (!connection.isOpen()) {
-            connection.open(cluster.nodes().get(random.nextInt(cluster.nodes().size())));
-        }
+        connection.ensureOpen(cluster.nodes(), random);
         int state = document.beginWrite();
         // A long value moves the hash into pages.
         String fields = "state " + state + " color " + DocumentHistory.color(state) + " rank "

@@ -3,6 +3,7 @@ package io.ringkv.simulation.search;
 import io.ringkv.model.index.Indexes;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.check.SafetyViolation;
+import io.ringkv.simulation.client.PacedClient;
 import io.ringkv.simulation.client.SimRedisConnection;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.world.SimNetwork;
@@ -11,17 +12,14 @@ import io.ringkv.simulation.world.World;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
 /** Creates an index, writes a key, and drops the index with its keys. If all of that succeeds, the key must be gone. */
-final class IndexDropper {
+final class IndexDropper extends PacedClient {
     private static final long PAUSE_NANOS_MAX = 10_000_000_000L;
 
-    private final World world;
     private final SimCluster cluster;
     private final UnaryOperator<String> newName;
-    private final SplittableRandom random;
     private final SimRedisConnection connection;
 
     /** The first one awaits its reply. */
@@ -32,10 +30,9 @@ final class IndexDropper {
     /** @param newName returns a new key with a prefix */
     IndexDropper(
             World world, SimNetwork network, SimCluster cluster, UnaryOperator<String> newName) {
-        this.world = world;
+        super(world, world.stream("index dropper"), PAUSE_NANOS_MAX);
         this.cluster = cluster;
         this.newName = newName;
-        this.random = world.stream("index dropper");
         this.connection =
                 new SimRedisConnection(world, network, "dropper", this::received, commands::clear);
     }
@@ -44,24 +41,15 @@ final class IndexDropper {
         return keys;
     }
 
-    boolean idle() {
+    @Override
+    public boolean idle() {
         return commands.isEmpty();
     }
 
-    void runUntil(long end) {
-        if (world.now() >= end) {
-            return;
-        }
-        if (idle()) {
-            begin(newName.apply("scratch:"));
-        }
-        world.after(random.nextLong(PAUSE_NANOS_MAX), () -> runUntil(end));
-    }
-
-    private void begin(String key) {
-        if (!connection.isOpen()) {
-            connection.open(cluster.nodes().get(random.nextInt(cluster.nodes().size())));
-        }
+    @Override
+    protected void sendNext() {
+        String key = newName.apply("scratch:");
+        connection.ensureOpen(cluster.nodes(), random);
         keys++;
         commands.addAll(List.of(
                 "FT.CREATE scratch PREFIX 1 scratch: SCHEMA color TAG",

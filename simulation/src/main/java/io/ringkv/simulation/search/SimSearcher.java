@@ -1,6 +1,5 @@
 package io.ringkv.simulation.search;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.model.index.Indexes;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.simulation.check.SafetyViolation;
@@ -12,7 +11,6 @@ import io.ringkv.simulation.world.World;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,9 +77,7 @@ public final class SimSearcher {
         String name;
         do {
             name = prefix + names++;
-        } while (!cluster.coordinators()
-                .slots()
-                .contains(Slots.of(name.getBytes(StandardCharsets.UTF_8))));
+        } while (!cluster.hasSlotOf(name));
         return name;
     }
 
@@ -114,7 +110,7 @@ public final class SimSearcher {
     }
 
     private void send(boolean isLast) {
-        SimHost node = cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+        SimHost node = cluster.randomNode(random);
         if (!connection.isOpen()) {
             connection.open(node);
         }

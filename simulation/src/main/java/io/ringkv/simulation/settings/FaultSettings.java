@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -78,16 +79,12 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
 
     /** Returns the settings without faults that need several coordinators. */
     FaultSettings withoutGroupFaults() {
-        return only(meanNanos.keySet().stream()
-                .filter(fault -> !fault.needsCoordinatorGroup())
-                .toList());
+        return only(fault -> !fault.needsCoordinatorGroup());
     }
 
     /** Returns the settings without faults that the cluster does not guarantee to survive. */
     FaultSettings survivable(int replicas, boolean survivesPowerCut) {
-        return only(meanNanos.keySet().stream()
-                .filter(fault -> isSurvivable(fault, replicas, survivesPowerCut))
-                .toList());
+        return only(fault -> isSurvivable(fault, replicas, survivesPowerCut));
     }
 
     private static boolean isSurvivable(Fault fault, int replicas, boolean survivesPowerCut) {
@@ -99,13 +96,10 @@ public record FaultSettings(Map<Fault, Long> meanNanos, int appendPercent) {
     }
 
     /** Keeps only these of the present faults. */
-    FaultSettings only(Collection<Fault> kept) {
+    FaultSettings only(Predicate<Fault> isKept) {
         Map<Fault, Long> filtered = new EnumMap<>(Fault.class);
-        meanNanos.forEach((fault, mean) -> {
-            if (kept.contains(fault)) {
-                filtered.put(fault, mean);
-            }
-        });
+        filtered.putAll(meanNanos);
+        filtered.keySet().removeIf(isKept.negate());
         return new FaultSettings(filtered, appendPercent);
     }
 

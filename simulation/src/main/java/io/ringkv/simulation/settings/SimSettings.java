@@ -8,6 +8,9 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.config.StoreLimit;
+import io.ringkv.simulation.settings.WorkloadSettings.Ids;
+import io.ringkv.simulation.settings.WorkloadSettings.LevelAll;
+import io.ringkv.simulation.settings.WorkloadSettings.Mix;
 
 import org.jspecify.annotations.Nullable;
 
@@ -125,7 +128,8 @@ public record SimSettings(
                         Slots.COUNT,
                         StoreLimit.NONE),
                 new NetworkSettings(MS, 0, 0, 1, 15 * SECOND),
-                new WorkloadSettings(1, 1, 10, 100, 50, 50, 0, 0, 0, 0, 0),
+                new WorkloadSettings(
+                        1, 1, 10, 100, new Mix(50, 50, 0), new Ids(0, 0), new LevelAll(0, 0)),
                 FaultSettings.NONE,
                 60,
                 rules,
@@ -133,7 +137,7 @@ public record SimSettings(
     }
 
     public SimSettings faults(Collection<Fault> kept) {
-        return faults(faults.only(kept));
+        return faults(faults.only(kept::contains));
     }
 
     SimSettings faults(FaultSettings newFaults) {

@@ -49,7 +49,6 @@ public final class SimDisk implements NodeDisk {
     private List<Long> startedSince = List.of();
     private long syncDelayNanos;
     private boolean markedSuspect;
-    private boolean bootedBefore;
     private BooleanSupplier syncFails = () -> false;
     private boolean corruptionReported;
     private boolean damaged;
@@ -71,7 +70,6 @@ public final class SimDisk implements NodeDisk {
     /** Returns the store for the next process on this disk. Opening it syncs what the previous process wrote. */
     public KeyValueStore store() {
         syncAll();
-        bootedBefore = true;
         if (store.writesSlotStatePerBatch() && !damaged) {
             StoredStates.requireMatchesRows(store);
         }
@@ -85,10 +83,6 @@ public final class SimDisk implements NodeDisk {
 
     public SimIndexes indexes() {
         return indexes;
-    }
-
-    boolean used() {
-        return bootedBefore;
     }
 
     public long viewEpoch() {
@@ -151,31 +145,37 @@ public final class SimDisk implements NodeDisk {
         lastRegistered = 0;
         startedSince = List.of();
         markedSuspect = false;
-        bootedBefore = false;
     }
 
     @Override
     public void saveView(View next) {
-        long generation = host.generation();
-        world.after(settings.syncNanos(world.network()), () -> {
-            if (host.generation() == generation && syncFails.getAsBoolean()) {
+        afterSync(syncNanos(), () -> {
+            persistView(next);
+            host.deliver(actor -> ((DiskEvents) actor).viewSaved(host.clock(), next.epoch()));
+        });
+    }
+
+    private long syncNanos() {
+        return settings.syncNanos(world.network());
+    }
+
+    /** Runs the action after a sync of this duration, unless the sync fails or the process exits first. */
+    private void afterSync(long nanos, Runnable action) {
+        host.later(nanos, () -> {
+            if (syncFails.getAsBoolean()) {
                 syncFails = () -> false;
-            } else if (host.generation() == generation) {
-                persistView(next);
-                host.deliver(actor -> ((DiskEvents) actor).viewSaved(host.clock(), next.epoch()));
+            } else {
+                action.run();
             }
         });
     }
 
     @Override
     public void saveCatalog(Catalog next) {
-        long generation = host.generation();
         // A fixed time keeps the saves in their order.
-        world.after(settings.cluster().syncNanosMax(), () -> {
-            if (host.generation() == generation) {
-                catalog = next;
-                host.deliver(actor -> ((DiskEvents) actor).catalogSaved(host.clock(), next));
-            }
+        host.later(settings.cluster().syncNanosMax(), () -> {
+            catalog = next;
+            host.deliver(actor -> ((DiskEvents) actor).catalogSaved(host.clock(), next));
         });
     }
 
@@ -197,12 +197,9 @@ public final class SimDisk implements NodeDisk {
 
     @Override
     public void markSuspectAndExit(StoreException why) {
-        long generation = host.generation();
-        world.after(settings.syncNanos(world.network()), () -> {
-            if (host.generation() == generation) {
-                corruptionReported = true;
-                onCorruption.accept(String.valueOf(why.getMessage()));
-            }
+        host.later(syncNanos(), () -> {
+            corruptionReported = true;
+            onCorruption.accept(String.valueOf(why.getMessage()));
         });
     }
 
@@ -263,13 +260,10 @@ public final class SimDisk implements NodeDisk {
 
     @Override
     public void registered(long incarnation, boolean suspect) {
-        long generation = host.generation();
-        world.after(settings.syncNanos(world.network()), () -> {
-            if (host.generation() == generation) {
-                lastRegistered = incarnation;
-                startedSince = List.of();
-                markedSuspect |= suspect;
-            }
+        host.later(syncNanos(), () -> {
+            lastRegistered = incarnation;
+            startedSince = List.of();
+            markedSuspect |= suspect;
         });
     }
 
@@ -282,15 +276,10 @@ public final class SimDisk implements NodeDisk {
 
     @Override
     public void sync(long batch) {
-        long generation = host.generation();
         int batches = store.unsyncedBatches();
-        world.after(syncDelayNanos + settings.syncNanos(world.network()), () -> {
-            if (host.generation() == generation && syncFails.getAsBoolean()) {
-                syncFails = () -> false;
-            } else if (host.generation() == generation) {
-                store.syncOldest(batches);
-                host.deliver(actor -> ((DiskEvents) actor).synced(host.clock(), batch));
-            }
+        afterSync(syncDelayNanos + syncNanos(), () -> {
+            store.syncOldest(batches);
+            host.deliver(actor -> ((DiskEvents) actor).synced(host.clock(), batch));
         });
     }
 

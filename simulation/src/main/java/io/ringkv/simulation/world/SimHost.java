@@ -33,7 +33,6 @@ public final class SimHost {
     };
     private boolean turnScheduled;
     private long turnEndedAt;
-    private long nextTickAt;
 
     /** @param driftPpm the largest error of the clock's rate, in parts per million */
     public SimHost(World world, String name, int port, int driftPpm) {
@@ -100,7 +99,6 @@ public final class SimHost {
 
     private void scheduleTick(long ofGeneration) {
         long jitter = world.network().nextLong(1_000_000);
-        nextTickAt = world.now() + Actor.TICK_NANOS - jitter;
         world.after(Actor.TICK_NANOS - jitter, () -> {
             if (generation == ofGeneration && actor != null) {
                 deliver(a -> a.tick(clock()));
@@ -109,9 +107,14 @@ public final class SimHost {
         });
     }
 
-    /** Returns the world's time of the next tick. */
-    public long nextTickAt() {
-        return nextTickAt;
+    /** Runs an action after the delay, unless a process has been killed or started here meanwhile. */
+    public void later(long delayNanos, Runnable action) {
+        long scheduledGeneration = generation;
+        world.after(delayNanos, () -> {
+            if (generation == scheduledGeneration) {
+                action.run();
+            }
+        });
     }
 
     /** Kills the process. Everything that it had not sent or written is lost. */

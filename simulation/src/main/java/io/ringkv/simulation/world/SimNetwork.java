@@ -411,12 +411,9 @@ public final class SimNetwork {
         public void disconnect(long connection, @Nullable String reason) {
             if (endpoints.containsKey(connection)) {
                 close(connection);
-                long generation = host.generation();
-                world.after(0, () -> {
-                    if (host.generation() == generation) {
-                        host.deliver(actor -> actor.disconnected(host.clock(), connection));
-                    }
-                });
+                host.later(
+                        0,
+                        () -> host.deliver(actor -> actor.disconnected(host.clock(), connection)));
             }
         }
 
