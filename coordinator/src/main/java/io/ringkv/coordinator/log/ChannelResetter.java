@@ -1,5 +1,7 @@
 package io.ringkv.coordinator.log;
 
+import io.ringkv.runtime.process.DaemonThreads;
+
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.DivisionInfo;
@@ -10,7 +12,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -27,12 +28,7 @@ final class ChannelResetter implements AutoCloseable {
     private final RaftServer server;
     private final RaftGroupId group;
     private final ChannelResetPolicy policy = new ChannelResetPolicy();
-    private final ScheduledExecutorService scheduler =
-            Executors.newSingleThreadScheduledExecutor(work -> {
-                Thread thread = new Thread(work, "log-channels");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("log-channels");
 
     ChannelResetter(RaftServer server, RaftGroupId group) {
         this.server = server;

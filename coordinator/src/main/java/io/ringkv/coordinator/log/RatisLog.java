@@ -5,6 +5,7 @@ import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.OwnerOnlyFiles;
 import io.ringkv.runtime.tls.ClusterCa;
 import io.ringkv.transport.tls.Identity;
@@ -179,20 +180,16 @@ public final class RatisLog implements MetadataLog, AutoCloseable {
     }
 
     private void change(long number, Change change) {
-        Thread changing = new Thread(
-                () -> {
-                    String problem;
-                    try {
-                        problem = change.make();
-                    } catch (IOException | RuntimeException e) {
-                        problem = String.valueOf(e.getMessage());
-                    }
-                    String result = problem;
-                    loop.execute(actor ->
-                            ((LogEvents) actor).membersChanged(loop.now(), number, result));
-                },
-                "log-members");
-        changing.setDaemon(true);
+        Thread changing = DaemonThreads.create("log-members", () -> {
+            String problem;
+            try {
+                problem = change.make();
+            } catch (IOException | RuntimeException e) {
+                problem = String.valueOf(e.getMessage());
+            }
+            String result = problem;
+            loop.execute(actor -> ((LogEvents) actor).membersChanged(loop.now(), number, result));
+        });
         changing.start();
     }
 

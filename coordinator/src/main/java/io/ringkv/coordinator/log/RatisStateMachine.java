@@ -2,6 +2,7 @@ package io.ringkv.coordinator.log;
 
 import io.ringkv.coordinator.port.LogEvents;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.AtomicFile;
 
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -24,12 +25,9 @@ import org.jspecify.annotations.Nullable;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -156,8 +154,9 @@ final class RatisStateMachine extends BaseStateMachine {
         notifyCore(core -> state.complete(core.snapshot()));
         File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
         try {
-            write(
-                    file,
+            // The digest follows later, and a file without a digest does not count as a snapshot.
+            AtomicFile.writeInPlace(
+                    file.toPath(),
                     state.applyToEither(closing, Function.identity())
                             .get(SNAPSHOT_SECONDS_MAX, TimeUnit.SECONDS));
         } catch (TimeoutException | ExecutionException e) {
@@ -170,23 +169,6 @@ final class RatisStateMachine extends BaseStateMachine {
         storage.updateLatestSnapshot(
                 new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), last));
         return last.getIndex();
-    }
-
-    /**
-     * Writes and syncs a snapshot. Its digest follows later, and a file without a digest does not count as a snapshot.
-     */
-    private static void write(File file, byte[] bytes) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                file.toPath(),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer rest = ByteBuffer.wrap(bytes);
-            while (rest.hasRemaining()) {
-                channel.write(rest);
-            }
-            channel.force(true);
-        }
     }
 
     // Entries

@@ -8,6 +8,7 @@ import io.ringkv.coordinator.port.MetadataLog;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The log of a coordinator that serves requests before it has found its log. Until then it reports the configured
@@ -32,36 +33,31 @@ final class DeferredLog implements MetadataLog {
         return log;
     }
 
-    @Override
-    public void append(byte[] entry) {
+    private void ifOpened(Consumer<RatisLog> action) {
         RatisLog opened = log;
         if (opened != null) {
-            opened.append(entry);
+            action.accept(opened);
         }
+    }
+
+    @Override
+    public void append(byte[] entry) {
+        ifOpened(opened -> opened.append(entry));
     }
 
     @Override
     public void add(long number, LogMember member) {
-        RatisLog opened = log;
-        if (opened != null) {
-            opened.add(number, member);
-        }
+        ifOpened(opened -> opened.add(number, member));
     }
 
     @Override
     public void remove(long number, String id) {
-        RatisLog opened = log;
-        if (opened != null) {
-            opened.remove(number, id);
-        }
+        ifOpened(opened -> opened.remove(number, id));
     }
 
     @Override
     public void transferLeadership() {
-        RatisLog opened = log;
-        if (opened != null) {
-            opened.transferLeadership();
-        }
+        ifOpened(RatisLog::transferLeadership);
     }
 
     @Override

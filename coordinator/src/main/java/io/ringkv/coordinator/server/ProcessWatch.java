@@ -2,12 +2,12 @@ package io.ringkv.coordinator.server;
 
 import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.protocol.view.Coordinator;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.DataDirectoryGuard;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.Executors;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -26,12 +26,7 @@ final class ProcessWatch implements AutoCloseable {
     private final Joining joining;
     private final DataDirectoryGuard directoryGuard;
     private final Consumer<Throwable> onFailure;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(work -> {
-                Thread watch = new Thread(work, "process-watch");
-                watch.setDaemon(true);
-                return watch;
-            });
+    private final ScheduledExecutorService thread = DaemonThreads.scheduler("process-watch");
 
     ProcessWatch(
             CoordinatorSettings settings,
@@ -76,13 +71,9 @@ final class ProcessWatch implements AutoCloseable {
     }
 
     /** Returns the configured coordinators and those that the log knows. */
-    private List<Coordinator> others(LogGroup group) {
-        List<Coordinator> others = new ArrayList<>(group.members());
-        settings.peers().forEach(peer -> {
-            if (!others.contains(peer.coordinator())) {
-                others.add(peer.coordinator());
-            }
-        });
+    private Set<Coordinator> others(LogGroup group) {
+        Set<Coordinator> others = new LinkedHashSet<>(group.members());
+        settings.peers().forEach(peer -> others.add(peer.coordinator()));
         return others;
     }
 

@@ -27,8 +27,7 @@ final class CoordinatorOrder {
                 Address.isWildcard(local.host()) ? Address.LOOPBACK : local.host(), local.port()));
         for (Peer peer : all) {
             if (!peer.equals(self)) {
-                ordered.add(new Address(
-                        peer.coordinator().host(), peer.coordinator().port()));
+                ordered.add(peer.coordinator());
             }
         }
         return ordered;

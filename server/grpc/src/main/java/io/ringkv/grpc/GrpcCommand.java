@@ -17,6 +17,7 @@ import io.ringkv.model.cluster.Port;
 import io.ringkv.options.CommandException;
 import io.ringkv.options.ConnectionOptions;
 import io.ringkv.protocol.view.Address;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.LogFormat;
 import io.ringkv.runtime.process.LogSetup;
 import io.ringkv.runtime.process.Problems;
@@ -34,7 +35,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -171,11 +171,7 @@ public final class GrpcCommand implements ServerCommand {
         if (keyManager == null) {
             return InsecureServerCredentials.create();
         }
-        keyManager.watch(Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread thread = new Thread(work, "tls");
-            thread.setDaemon(true);
-            return thread;
-        }));
+        keyManager.watch(DaemonThreads.scheduler("tls"));
         return TlsServerCredentials.newBuilder().keyManager(keyManager).build();
     }
 

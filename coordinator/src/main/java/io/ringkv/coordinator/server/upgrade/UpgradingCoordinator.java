@@ -14,6 +14,7 @@ import io.ringkv.runtime.MemberClient;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.legacy.OpenServers;
 import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.ListenOptions.Listen;
 import io.ringkv.runtime.process.ServerCommand;
 import io.ringkv.runtime.process.ServerDirectory;
@@ -71,9 +72,7 @@ public final class UpgradingCoordinator implements ServerCommand.Running {
                 .useFormat(isOlder ? Formats.SAFE_DEFAULTS - 1 : Formats.SAFE_DEFAULTS);
         process = CoordinatorProcess.start(settings, memory, access, onFailure);
         if (isOlder) {
-            Thread thread = new Thread(this::awaitUpgrade, "upgrade");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.create("upgrade", this::awaitUpgrade).start();
         }
     }
 

@@ -5,6 +5,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.stats.CommandCounts;
 import io.ringkv.runtime.stats.Latencies;
 import io.ringkv.runtime.stats.ProcessInfo;
@@ -13,7 +14,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -26,12 +26,7 @@ public final class HistorySampler implements AutoCloseable {
 
     private final ServerLoop loop;
     private final LongSupplier diskFreeBytes;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(work -> {
-                Thread created = new Thread(work, "history");
-                created.setDaemon(true);
-                return created;
-            });
+    private final ScheduledExecutorService thread = DaemonThreads.scheduler("history");
 
     public HistorySampler(ServerLoop loop, LongSupplier diskFreeBytes) {
         this.loop = loop;

@@ -26,8 +26,19 @@ public final class AtomicFile {
     /** Writes the bytes. When the call returns, the bytes and the file's name are on the disk. */
     public static void write(Path file, byte[] bytes) throws IOException {
         Path temporary = temporary(file);
-        try (FileChannel channel = FileChannel.open(
+        writeInPlace(temporary, bytes);
+        Files.move(
                 temporary,
+                file,
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
+        syncDirectory(file.toAbsolutePath().getParent());
+    }
+
+    /** Writes and syncs the bytes. A crash may leave a part of them. */
+    public static void writeInPlace(Path file, byte[] bytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.TRUNCATE_EXISTING)) {
@@ -37,12 +48,6 @@ public final class AtomicFile {
             }
             channel.force(true);
         }
-        Files.move(
-                temporary,
-                file,
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
-        syncDirectory(file.toAbsolutePath().getParent());
     }
 
     private static Path temporary(Path file) {

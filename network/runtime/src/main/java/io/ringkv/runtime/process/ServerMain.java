@@ -151,17 +151,14 @@ public final class ServerMain {
         if (!exiting.compareAndSet(false, true)) {
             return;
         }
-        Thread watchdog = new Thread(
-                () -> {
-                    try {
-                        Thread.sleep(STOP_MILLIS_MAX);
-                    } catch (InterruptedException e) {
-                        return;
-                    }
-                    die("did not stop in time; the next start treats this as a crash", null);
-                },
-                "late");
-        watchdog.setDaemon(true);
+        Thread watchdog = DaemonThreads.create("late", () -> {
+            try {
+                Thread.sleep(STOP_MILLIS_MAX);
+            } catch (InterruptedException e) {
+                return;
+            }
+            die("did not stop in time; the next start treats this as a crash", null);
+        });
         watchdog.start();
         try {
             running.stop();
@@ -178,17 +175,14 @@ public final class ServerMain {
      * hangs, would otherwise keep the process alive.
      */
     private static void haltSoon(int code) {
-        Thread halt = new Thread(
-                () -> {
-                    try {
-                        Thread.sleep(FINAL_OUTPUT_MILLIS_MAX);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                    Runtime.getRuntime().halt(code);
-                },
-                "halt");
-        halt.setDaemon(true);
+        Thread halt = DaemonThreads.create("halt", () -> {
+            try {
+                Thread.sleep(FINAL_OUTPUT_MILLIS_MAX);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            Runtime.getRuntime().halt(code);
+        });
         halt.start();
     }
 

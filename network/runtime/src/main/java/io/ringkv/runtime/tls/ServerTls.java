@@ -6,6 +6,7 @@ import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.ListenOptions.Tls;
 import io.ringkv.transport.tls.Outgoing;
 
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
 import javax.net.ssl.SSLException;
@@ -28,12 +28,7 @@ import javax.net.ssl.SSLException;
  */
 public final class ServerTls implements AutoCloseable {
     /** Polls the certificate files and runs the expensive handshake tasks, so that no request waits for them. */
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(work -> {
-                Thread thread = new Thread(work, "tls");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final ScheduledExecutorService thread = DaemonThreads.scheduler("tls");
 
     private final @Nullable ServerCertificate certificate;
     private final @Nullable PeerTls peers;

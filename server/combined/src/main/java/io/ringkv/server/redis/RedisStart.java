@@ -6,6 +6,7 @@ import io.ringkv.node.server.NodeSettings;
 import io.ringkv.redis.state.SavePoints;
 import io.ringkv.runtime.CatalogGate;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.DaemonThreads;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -102,21 +103,15 @@ public final class RedisStart implements AutoCloseable {
     }
 
     private void start(String name, Task task, Consumer<Throwable> onFailure) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        task.run();
-                    } catch (BadRuleException
-                            | InterruptedException
-                            | IOException
-                            | RuntimeException e) {
-                        if (!isClosed) {
-                            onFailure.accept(e);
-                        }
-                    }
-                },
-                name);
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.create(name, () -> {
+            try {
+                task.run();
+            } catch (BadRuleException | InterruptedException | IOException | RuntimeException e) {
+                if (!isClosed) {
+                    onFailure.accept(e);
+                }
+            }
+        });
         threads.add(thread);
         thread.start();
     }
