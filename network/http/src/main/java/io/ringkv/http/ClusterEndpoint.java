@@ -68,11 +68,7 @@ public final class ClusterEndpoint implements Endpoint {
             return CompletableFuture.completedStage(HttpReply.methodNotAllowed());
         }
         boolean isSlot = httpRequest.path().equals(SLOT);
-        try {
-            Parameters.check(httpRequest, isSlot ? new String[] {"key"} : new String[0]);
-        } catch (IllegalArgumentException invalid) {
-            return CompletableFuture.completedStage(Problem.of(invalid));
-        }
+        Parameters.check(httpRequest, isSlot ? new String[] {"key"} : new String[0]);
         if (isSlot) {
             return CompletableFuture.completedStage(slot(httpRequest.parameter("key")));
         }

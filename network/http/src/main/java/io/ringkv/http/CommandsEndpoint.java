@@ -47,13 +47,8 @@ public final class CommandsEndpoint implements Endpoint {
             return refused(Problem.refused(
                     415, ErrorCode.BAD_ARGUMENT.name(), "commands need Content-Type: " + TYPE));
         }
-        HttpCaller caller;
-        try {
-            Parameters.check(httpRequest);
-            caller = BasicLogin.caller(httpRequest);
-        } catch (IllegalArgumentException invalid) {
-            return refused(Problem.of(invalid));
-        }
+        Parameters.check(httpRequest);
+        HttpCaller caller = BasicLogin.caller(httpRequest);
         return loop.authenticate(caller)
                 .thenCompose(login -> login.isError()
                         ? CompletableFuture.completedFuture(login)

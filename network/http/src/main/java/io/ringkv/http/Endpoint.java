@@ -6,7 +6,11 @@ import java.util.concurrent.CompletionStage;
 public interface Endpoint {
     boolean serves(String path);
 
-    /** Returns the response asynchronously. Must not block, because all connections share one thread. */
+    /**
+     * Returns the response asynchronously. Must not block, because all connections share one thread.
+     *
+     * @throws IllegalArgumentException if the request is invalid, with a message for the client
+     */
     CompletionStage<HttpReply> handle(HttpCall httpRequest);
 
     /** Called when the port closes. */

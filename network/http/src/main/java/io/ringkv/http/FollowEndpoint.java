@@ -36,14 +36,10 @@ public final class FollowEndpoint implements Endpoint {
                             "use GET to follow new changes, or POST with a cursor as the body to resume")
                     .with("Allow", "GET, POST"));
         }
-        try {
-            ChangeStream stream = new ChangeStream(
-                    loop, httpRequest.headers().containsValue("Accept", ChangeStream.TYPE, true));
-            loop.subscribe(request(httpRequest), BasicLogin.caller(httpRequest), stream);
-            return stream.response();
-        } catch (IllegalArgumentException invalid) {
-            return CompletableFuture.completedStage(Problem.of(invalid));
-        }
+        ChangeStream stream = new ChangeStream(
+                loop, httpRequest.headers().containsValue("Accept", ChangeStream.TYPE, true));
+        loop.subscribe(request(httpRequest), BasicLogin.caller(httpRequest), stream);
+        return stream.response();
     }
 
     private static Request request(HttpCall httpRequest) {

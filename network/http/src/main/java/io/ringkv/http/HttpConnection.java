@@ -128,11 +128,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             port.busy(context.channel());
             restartTimeout(context);
             if (request.decoderResult().isFailure()) {
-                reply(
-                        context,
-                        request,
-                        completed(malformed(request.decoderResult().cause())),
-                        false);
+                refuse(context, request, malformed(request.decoderResult().cause()));
                 return;
             }
             boolean expectsContinue = HttpUtil.is100ContinueExpected(request);
@@ -148,12 +144,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         HttpRequest request = head;
         if (part instanceof HttpContent content && request != null) {
             if (content.decoderResult().isFailure()) {
-                reply(
-                        context,
-                        request,
-                        completed(HttpReply.text(
-                                400, "the body's chunks are malformed; nothing was applied")),
-                        false);
+                String problem = "the body's chunks are malformed; nothing was applied";
+                refuse(context, request, HttpReply.text(400, problem));
                 return;
             }
             body.add(content.content());
@@ -168,7 +160,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void refuseAsTooLong(
             ChannelHandlerContext context, HttpRequest request, boolean bodyFollows) {
         discardingBody = bodyFollows;
-        reply(context, request, completed(RequestBody.tooLong(port.bodyBytesMax())), false);
+        refuse(context, request, RequestBody.tooLong(port.bodyBytesMax()));
+    }
+
+    /** Sends a response after which the connection is closed. */
+    private void refuse(ChannelHandlerContext context, HttpRequest request, HttpReply refusal) {
+        reply(context, request, completed(refusal), false);
     }
 
     private CompletionStage<HttpReply> dispatch(
@@ -205,13 +202,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         InetAddress from = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
         boolean isLocal = from.isLoopbackAddress() && port.hosts().cannotBeRebound(host);
-        return endpoint.handle(new HttpCall(
+        HttpCall call = new HttpCall(
                 isHead(request) ? "GET" : request.method().name(),
                 path,
                 uri.parameters(),
                 request.headers(),
                 body.bytes(),
-                new HttpCaller(from.getHostAddress(), isLocal, certifiedUser, null)));
+                new HttpCaller(from.getHostAddress(), isLocal, certifiedUser, null));
+        try {
+            return endpoint.handle(call);
+        } catch (IllegalArgumentException invalid) {
+            return completed(Problem.of(invalid));
+        }
     }
 
     /** Another port of the same host is {@code same-site}. An address that the user has typed is {@code none}. */

@@ -55,12 +55,7 @@ public final class KeyEndpoint implements Endpoint {
                             "a key can be read by GET, written by PUT and removed by DELETE")
                     .with("Allow", String.join(", ", METHODS)));
         }
-        Request request;
-        try {
-            request = KeyRequests.of(httpRequest);
-        } catch (IllegalArgumentException invalid) {
-            return CompletableFuture.completedStage(Problem.of(invalid));
-        }
+        Request request = KeyRequests.of(httpRequest);
         if (request.verb() != Verb.SCAN && request.key().length > keyBytesMax) {
             return CompletableFuture.completedStage(Problem.refused(
                     400, ErrorCode.BAD_KEY.name(), "a key has at most " + keyBytesMax + " bytes"));

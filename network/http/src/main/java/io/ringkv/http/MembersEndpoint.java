@@ -66,14 +66,10 @@ public final class MembersEndpoint implements Endpoint {
         }
         String given = httpRequest.parameter(SECONDS);
         String seconds = given == null ? "86400" : given;
-        try {
-            Parameters.check(httpRequest, SECONDS);
-            if (!seconds.matches("[0-9]{1,9}")) {
-                throw new IllegalArgumentException(
-                        SECONDS + " is not a whole number: '" + seconds + "'");
-            }
-        } catch (IllegalArgumentException invalid) {
-            return CompletableFuture.completedStage(Problem.of(invalid));
+        Parameters.check(httpRequest, SECONDS);
+        if (!seconds.matches("[0-9]{1,9}")) {
+            throw new IllegalArgumentException(
+                    SECONDS + " is not a whole number: '" + seconds + "'");
         }
         return ask(Request.of(Verb.GET_VIEW), httpRequest)
                 .thenCompose(view -> view.isError()
