@@ -244,8 +244,7 @@ public final class Metadata implements MetadataRecord.Handler {
      * been recovered.
      */
     private static boolean isStillForced(SlotState state) {
-        return state.assignment().forced()
-                && state.history().active() < state.assignment().term();
+        return state.assignment().forced() && state.isRecovering();
     }
 
     /** Starts a new term. The term is the epoch of this entry, and terms come from nowhere else (rule E1). */
@@ -342,8 +341,9 @@ public final class Metadata implements MetadataRecord.Handler {
 
     /** Returns the whole state, for a snapshot of the log. */
     public byte[] snapshot() {
-        return MetadataSnapshot.encode(
-                version, writesSeen, loss, target, catalog, view, slots.groups(SlotState::history));
+        Map<SlotHistory, SlotSet> histories = slots.groups(SlotState::history);
+        return new MetadataSnapshot(version, writesSeen, loss, target, catalog, view, histories)
+                .encode();
     }
 
     /** Replaces this state with a snapshot. */

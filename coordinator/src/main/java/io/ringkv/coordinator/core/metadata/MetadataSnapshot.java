@@ -7,7 +7,6 @@ import io.ringkv.protocol.view.View;
 import io.ringkv.protocol.view.ViewCodec;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +22,7 @@ record MetadataSnapshot(
         Map<SlotHistory, SlotSet> histories) {
     private static final String USERS = "users ";
 
-    static byte[] encode(
-            long version,
-            boolean writesSeen,
-            PossibleLoss loss,
-            Target target,
-            Catalog catalog,
-            View view,
-            Map<SlotHistory, SlotSet> histories) {
+    byte[] encode() {
         StringBuilder text = new StringBuilder("snapshot ")
                 .append(version)
                 .append(' ')
@@ -98,10 +90,7 @@ record MetadataSnapshot(
         }
         SlotSet slots = SlotSet.parse(line.word());
         long active = line.longNumber();
-        List<TermReplicaSet> replicaSets = new ArrayList<>();
-        while (line.hasMore()) {
-            replicaSets.add(TermReplicaSet.parse(line.word()));
-        }
+        List<TermReplicaSet> replicaSets = line.rest(() -> TermReplicaSet.parse(line.word()));
         SlotHistory history = new SlotHistory(active, replicaSets);
         histories.merge(history, slots, SlotSet::union);
     }

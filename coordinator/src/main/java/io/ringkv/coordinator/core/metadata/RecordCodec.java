@@ -2,6 +2,10 @@ package io.ringkv.coordinator.core.metadata;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ringkv.coordinator.core.metadata.MetadataRecord.LossAccepted.ReplacementSet;
+import io.ringkv.coordinator.core.metadata.MetadataRecord.LossAccepted.ReplacementSlots;
+import io.ringkv.coordinator.core.metadata.MetadataRecord.PrimariesChanged.NewPrimary;
+import io.ringkv.coordinator.core.metadata.MetadataRecord.SlotsAssigned.ReplicaSetSlots;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.protocol.view.Coordinator;
@@ -12,9 +16,10 @@ import io.ringkv.protocol.view.Sentinel;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.ViewCodec;
 
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The text form of metadata records, with one line for each. Encoding and decoding stand side by side. */
 final class RecordCodec {
@@ -53,21 +58,24 @@ final class RecordCodec {
                 new MetadataRecord.MemberStateChanged(
                         line.word(), MemberState.valueOf(line.word()));
             case "doubt" -> new MetadataRecord.SuspectStoreChanged(line.word(), line.flag());
-            case "assign" -> new MetadataRecord.SlotsAssigned(assignments(line));
+            case "assign" -> new MetadataRecord.SlotsAssigned(line.rest(() -> replicaSet(line)));
             case "primaries" -> {
                 boolean forced = line.flag();
-                yield new MetadataRecord.PrimariesChanged(newPrimaries(line), forced);
+                yield new MetadataRecord.PrimariesChanged(
+                        line.rest(() -> newPrimary(line)), forced);
             }
             case "move" ->
                 new MetadataRecord.MoveBegun(voters(line.word()), SlotSet.parse(line.word()));
             case "target" -> new MetadataRecord.TargetSet(Target.decode(line));
-            case "active" -> new MetadataRecord.TermsActive(terms(line));
-            case "coordinators" -> new MetadataRecord.CoordinatorsChanged(coordinators(line));
-            case "sentinels" -> new MetadataRecord.SentinelsChanged(sentinels(line));
+            case "active" -> new MetadataRecord.TermsActive(line.rest(() -> term(line)));
+            case "coordinators" ->
+                new MetadataRecord.CoordinatorsChanged(line.rest(() -> coordinator(line)));
+            case "sentinels" ->
+                new MetadataRecord.SentinelsChanged(line.rest(() -> Sentinel.parse(line.word())));
             case "format" -> new MetadataRecord.FormatRaised(line.number());
             case "leap" -> new MetadataRecord.EpochJumped(line.longNumber());
             case "acknowledged" -> new MetadataRecord.LossAcknowledged(line.longNumber());
-            case "accepted" -> new MetadataRecord.LossAccepted(replacements(line));
+            case "accepted" -> new MetadataRecord.LossAccepted(line.rest(() -> replacement(line)));
             case "writes" -> new MetadataRecord.WritesSeen();
             case "users" -> new MetadataRecord.CatalogChanged(catalog(line.word()));
             default -> throw line.malformed();
@@ -115,80 +123,38 @@ final class RecordCodec {
                 line.hasMore() ? line.number() : 0);
     }
 
-    private static List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> assignments(RecordLine line) {
-        List<MetadataRecord.SlotsAssigned.ReplicaSetSlots> assignments = new ArrayList<>();
-        while (line.hasMore()) {
-            assignments.add(new MetadataRecord.SlotsAssigned.ReplicaSetSlots(
-                    voters(line.word()), line.word(), SlotSet.parse(line.word())));
-        }
-        return assignments;
+    private static ReplicaSetSlots replicaSet(RecordLine line) {
+        return new ReplicaSetSlots(voters(line.word()), line.word(), SlotSet.parse(line.word()));
     }
 
-    private static List<MetadataRecord.LossAccepted.ReplacementSlots> replacements(
-            RecordLine line) {
-        List<MetadataRecord.LossAccepted.ReplacementSlots> assignments = new ArrayList<>();
-        while (line.hasMore()) {
-            assignments.add(new MetadataRecord.LossAccepted.ReplacementSlots(
-                    new MetadataRecord.LossAccepted.ReplacementSet(
-                            voters(line.word()),
-                            survivors(line.prefixed(SURVIVORS_PREFIX)),
-                            line.word()),
-                    SlotSet.parse(line.word())));
-        }
-        return assignments;
+    private static ReplacementSlots replacement(RecordLine line) {
+        ReplacementSet replacement = new ReplacementSet(
+                voters(line.word()), survivors(line.prefixed(SURVIVORS_PREFIX)), line.word());
+        return new ReplacementSlots(replacement, SlotSet.parse(line.word()));
+    }
+
+    private static NewPrimary newPrimary(RecordLine line) {
+        return new NewPrimary(line.word(), SlotSet.parse(line.word()));
+    }
+
+    private static Coordinator coordinator(RecordLine line) {
+        return new Coordinator(line.word(), line.word(), line.number());
+    }
+
+    private static SlotTerms.Entry term(RecordLine line) {
+        return new SlotTerms.Entry(line.longNumber(), SlotSet.parse(line.word()));
     }
 
     private static List<Disk> survivors(String text) {
         return text.isEmpty() ? List.of() : voters(text);
     }
 
-    private static List<MetadataRecord.PrimariesChanged.NewPrimary> newPrimaries(RecordLine line) {
-        List<MetadataRecord.PrimariesChanged.NewPrimary> newPrimaries = new ArrayList<>();
-        while (line.hasMore()) {
-            newPrimaries.add(new MetadataRecord.PrimariesChanged.NewPrimary(
-                    line.word(), SlotSet.parse(line.word())));
-        }
-        return newPrimaries;
-    }
-
-    private static List<Coordinator> coordinators(RecordLine line) {
-        List<Coordinator> coordinators = new ArrayList<>();
-        while (line.hasMore()) {
-            coordinators.add(new Coordinator(line.word(), line.word(), line.number()));
-        }
-        return coordinators;
-    }
-
-    private static List<Sentinel> sentinels(RecordLine line) {
-        List<Sentinel> sentinels = new ArrayList<>();
-        while (line.hasMore()) {
-            sentinels.add(Sentinel.parse(line.word()));
-        }
-        return sentinels;
-    }
-
-    private static List<SlotTerms.Entry> terms(RecordLine line) {
-        List<SlotTerms.Entry> terms = new ArrayList<>();
-        while (line.hasMore()) {
-            terms.add(new SlotTerms.Entry(line.longNumber(), SlotSet.parse(line.word())));
-        }
-        return terms;
-    }
-
     static String voters(List<Disk> voters) {
-        StringBuilder text = new StringBuilder();
-        for (Disk voter : voters) {
-            text.append(text.length() == 0 ? "" : ",").append(voter);
-        }
-        return text.toString();
+        return voters.stream().map(Disk::toString).collect(Collectors.joining(","));
     }
 
     static List<Disk> voters(String text) {
-        List<Disk> voters = new ArrayList<>();
-        for (String voter : text.split(",", -1)) {
-            voters.add(Disk.parse(voter));
-        }
-        return voters;
+        return Stream.of(text.split(",", -1)).map(Disk::parse).toList();
     }
 
     private static final class Encoder implements MetadataRecord.Handler {

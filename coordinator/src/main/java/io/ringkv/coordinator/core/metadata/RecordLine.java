@@ -1,5 +1,9 @@
 package io.ringkv.coordinator.core.metadata;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
 /** Reads the words of one line of the metadata log in order. A missing word causes an IllegalArgumentException. */
 final class RecordLine {
     private final String line;
@@ -45,6 +49,15 @@ final class RecordLine {
             throw malformed();
         }
         return word.substring(prefix.length());
+    }
+
+    /** Reads items up to the end of the line. */
+    <T> List<T> rest(Supplier<T> item) {
+        List<T> items = new ArrayList<>();
+        while (hasMore()) {
+            items.add(item.get());
+        }
+        return items;
     }
 
     void end() {
