@@ -1,5 +1,6 @@
 package io.ringkv.coordinator.core;
 
+import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.group.RebuildViewCollector;
 import io.ringkv.coordinator.core.liveness.SentinelSelector;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
@@ -18,6 +19,7 @@ import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.View;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -97,13 +99,13 @@ public final class CoordinatorCore implements Actor, LogEvents {
     @Override
     public void connected(long at, long connection) {
         parts.now = at;
-        parts.outbound.connected(connection);
+        parts.ownerOf(connection).ifPresent(owner -> owner.connected(connection));
     }
 
     @Override
     public void reply(long at, long connection, Reply reply) {
         parts.now = at;
-        parts.outbound.reply(connection, reply);
+        parts.ownerOf(connection).ifPresent(owner -> owner.reply(connection, reply));
     }
 
     @Override
@@ -114,8 +116,9 @@ public final class CoordinatorCore implements Actor, LogEvents {
     @Override
     public void disconnected(long at, long connection) {
         parts.now = at;
-        if (parts.outbound.owns(connection)) {
-            parts.outbound.disconnected(connection);
+        Optional<ConnectionOwner> owner = parts.ownerOf(connection);
+        if (owner.isPresent()) {
+            owner.get().disconnected(connection);
             return;
         }
         parts.handshakes.disconnected(connection);
@@ -133,7 +136,7 @@ public final class CoordinatorCore implements Actor, LogEvents {
     public void tick(long at) {
         parts.now = at;
         parts.pauseDetector.onEvent(at);
-        parts.outbound.tick(parts.now);
+        parts.connectionOwners.forEach(owner -> owner.tick(at));
         parts.group.tick(parts.now);
         parts.members.tick();
         Coordinator leader = parts.group.remoteLeader();

@@ -4,9 +4,9 @@ import io.ringkv.coordinator.core.catalog.AccessWarnings;
 import io.ringkv.coordinator.core.catalog.CatalogChanges;
 import io.ringkv.coordinator.core.catalog.CatalogPropagation;
 import io.ringkv.coordinator.core.catalog.EnforcedCatalog;
+import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHandshakes;
 import io.ringkv.coordinator.core.connection.Forwarding;
-import io.ringkv.coordinator.core.connection.OutboundConnections;
 import io.ringkv.coordinator.core.connection.Subscribers;
 import io.ringkv.coordinator.core.group.CandidateCheck;
 import io.ringkv.coordinator.core.group.CoordinatorGroup;
@@ -45,7 +45,9 @@ import io.ringkv.model.actor.WallClock;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -61,7 +63,7 @@ final class CoordinatorParts {
     final SlowRecoveries recoveries = new SlowRecoveries(metadata);
     final FullStopUpgrade fullStop = new FullStopUpgrade(metadata);
     final PauseDetector pauseDetector = new PauseDetector();
-    final OutboundConnections outbound = new OutboundConnections();
+    final List<ConnectionOwner> connectionOwners = new ArrayList<>();
     final CoordinatorGroup group;
     final WaitingCoordinators waitingCoordinators;
     final Forwarding forwarding;
@@ -143,7 +145,6 @@ final class CoordinatorParts {
         CandidateCheck candidateCheck = new CandidateCheck(network, log);
         this.members = new CoordinatorMembers(log, metadata, moves, candidateCheck, journal);
         this.operatorRequests = new OperatorRequests(
-                network,
                 metadata,
                 proposals,
                 ringMembership,
@@ -155,7 +156,6 @@ final class CoordinatorParts {
                 journal);
         Registration registration = new Registration(
                 config,
-                network,
                 handshakes,
                 metadata,
                 nodeStates,
@@ -167,14 +167,12 @@ final class CoordinatorParts {
                 clock,
                 journal);
         this.nodeRequests = new NodeRequests(
-                network,
                 metadata,
                 handshakes,
                 proposals,
                 group,
                 registration,
                 new Heartbeats(
-                        network,
                         metadata,
                         nodeStates,
                         membership,
@@ -184,7 +182,13 @@ final class CoordinatorParts {
                         clock,
                         config.nodeTimeoutNanos()),
                 this::rebuilding);
-        outbound.add(probing, forwarding, candidateCheck, formatUpgrade, enforcedCatalog);
+        connectionOwners.addAll(
+                List.of(probing, forwarding, candidateCheck, formatUpgrade, enforcedCatalog));
+    }
+
+    /** Returns the component that has opened this connection, and has not closed it yet. */
+    Optional<ConnectionOwner> ownerOf(long connection) {
+        return connectionOwners.stream().filter(owner -> owner.owns(connection)).findFirst();
     }
 
     /** Rebuilds the metadata from the nodes' saved views, unless the log has metadata (rule M4). */
@@ -192,7 +196,7 @@ final class CoordinatorParts {
         RebuildViewCollector collector =
                 new RebuildViewCollector(new Rebuild(lostNodes), network, config.secret(), journal);
         rebuild = collector;
-        outbound.add(collector);
+        connectionOwners.add(collector);
     }
 
     /** Whether a rebuild was requested, even if the log has metadata. */

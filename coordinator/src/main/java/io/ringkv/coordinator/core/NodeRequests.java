@@ -8,7 +8,6 @@ import io.ringkv.coordinator.core.membership.Registration;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.metadata.RegistrationValidator;
-import io.ringkv.model.actor.Network;
 import io.ringkv.model.actor.NodesOnly;
 import io.ringkv.model.request.Heartbeat;
 import io.ringkv.model.request.NodeRegistration;
@@ -17,6 +16,7 @@ import io.ringkv.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -24,7 +24,6 @@ import java.util.function.Supplier;
  * log. Any other coordinator redirects the node to the leader.
  */
 final class NodeRequests {
-    private final Network network;
     private final Metadata metadata;
     private final CoordinatorHandshakes handshakes;
     private final Proposals proposals;
@@ -34,7 +33,6 @@ final class NodeRequests {
     private final Supplier<@Nullable RebuildViewCollector> rebuilding;
 
     NodeRequests(
-            Network network,
             Metadata metadata,
             CoordinatorHandshakes handshakes,
             Proposals proposals,
@@ -42,7 +40,6 @@ final class NodeRequests {
             Registration registration,
             Heartbeats heartbeats,
             Supplier<@Nullable RebuildViewCollector> rebuilding) {
-        this.network = network;
         this.metadata = metadata;
         this.handshakes = handshakes;
         this.proposals = proposals;
@@ -52,39 +49,38 @@ final class NodeRequests {
         this.rebuilding = rebuilding;
     }
 
-    void request(long now, long connection, long sequence, Request request) {
+    void request(long now, long connection, Request request, Consumer<Reply> respond) {
         if (!handshakes.isNode(connection)) {
-            network.sendReply(connection, sequence, NodesOnly.refusal(request.verb()));
+            respond.accept(NodesOnly.refusal(request.verb()));
             return;
         }
         if (!proposals.leading()) {
-            network.sendReply(connection, sequence, group.redirect());
+            respond.accept(group.redirect());
             return;
         }
         switch (request.verb()) {
-            case REGISTER_NODE -> register(connection, sequence, request);
-            case HEARTBEAT ->
-                heartbeats.heartbeat(now, connection, sequence, Heartbeat.of(request));
-            case HAND_OVER -> registration.handOff(connection, sequence, request);
-            case ACTIVE -> registration.active(connection, sequence, request);
-            case PROMOTE -> registration.promote(connection, sequence, request);
-            case SLOT_SIZES -> registration.sizes(connection, sequence, request);
-            case RELEASE -> registration.release(connection, sequence, request);
-            default -> registration.unregister(connection, sequence, request);
+            case REGISTER_NODE -> register(connection, request, respond);
+            case HEARTBEAT -> heartbeats.heartbeat(now, connection, Heartbeat.of(request), respond);
+            case HAND_OVER -> registration.handOff(request, respond);
+            case ACTIVE -> registration.active(request, respond);
+            case PROMOTE -> registration.promote(request, respond);
+            case SLOT_SIZES -> registration.sizes(request, respond);
+            case RELEASE -> registration.release(request, respond);
+            default -> registration.unregister(request, respond);
         }
     }
 
-    private void register(long connection, long sequence, Request request) {
+    private void register(long connection, Request request, Consumer<Reply> respond) {
         RebuildViewCollector collector = rebuilding.get();
         Reply refusal = RegistrationValidator.refusal(request);
         if (refusal != null) {
-            network.sendReply(connection, sequence, refusal);
+            respond.accept(refusal);
         } else if (collector != null) {
-            collector.register(connection, sequence, request);
+            respond.accept(collector.register(request));
         } else if (!metadata.created()) {
-            network.sendReply(connection, sequence, Proposals.NOT_CREATED);
+            respond.accept(Proposals.NOT_CREATED);
         } else {
-            registration.register(connection, sequence, NodeRegistration.of(request));
+            registration.register(connection, NodeRegistration.of(request), respond);
         }
     }
 }

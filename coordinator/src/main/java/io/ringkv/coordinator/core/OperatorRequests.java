@@ -9,7 +9,6 @@ import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.move.Rebalance;
 import io.ringkv.coordinator.core.move.RingMembership;
-import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -25,7 +24,6 @@ import java.util.function.LongSupplier;
 final class OperatorRequests {
     private static final String EPOCH = "epoch";
 
-    private final Network network;
     private final Metadata metadata;
     private final Proposals proposals;
     private final RingMembership ringMembership;
@@ -37,7 +35,6 @@ final class OperatorRequests {
     private final Consumer<String> journal;
 
     OperatorRequests(
-            Network network,
             Metadata metadata,
             Proposals proposals,
             RingMembership ringMembership,
@@ -47,7 +44,6 @@ final class OperatorRequests {
             ForcedRemoval forcedRemoval,
             LongSupplier now,
             Consumer<String> journal) {
-        this.network = network;
         this.metadata = metadata;
         this.proposals = proposals;
         this.ringMembership = ringMembership;
@@ -59,14 +55,14 @@ final class OperatorRequests {
         this.journal = journal;
     }
 
-    void request(long connection, long sequence, Request request) {
+    void request(Request request, Consumer<Reply> respond) {
         proposals.submit(() -> decide(request), reply -> {
             if (reply.isOk() && !request.has(Option.PLAN)) {
                 logAcceptedLoss(request, reply);
             }
             boolean isAboutLoss =
                     request.verb() == Verb.ACKNOWLEDGE_LOSS || request.verb() == Verb.ACCEPT_LOSS;
-            network.sendReply(connection, sequence, isAboutLoss ? reply : withEpoch(reply));
+            respond.accept(isAboutLoss ? reply : withEpoch(reply));
         });
     }
 

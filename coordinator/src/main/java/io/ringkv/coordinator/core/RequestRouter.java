@@ -11,6 +11,8 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.View;
 
+import java.util.function.Consumer;
+
 /** Dispatches each request to the component that handles it, or forwards it to the leading coordinator. */
 final class RequestRouter {
     private final CoordinatorParts parts;
@@ -20,74 +22,62 @@ final class RequestRouter {
     }
 
     void request(long connection, long sequence, Request request) {
+        Consumer<Reply> respond = reply -> parts.network.sendReply(connection, sequence, reply);
         Verb verb = request.verb();
         if (verb.side() != Verb.Side.COORDINATOR && verb != Verb.STATUS) {
-            handleLocally(connection, sequence, request);
+            respond.accept(handleLocally(connection, request));
         } else if (verb == Verb.INDEXES
                 && parts.handshakes.isNode(connection)
                 && parts.proposals.leading()) {
-            handleAsLeader(connection, sequence, request);
+            handleAsLeader(request, respond);
         } else if (verb.role() == Verb.Role.NODE) {
-            parts.nodeRequests.request(parts.now, connection, sequence, request);
+            parts.nodeRequests.request(parts.now, connection, request, respond);
         } else if (parts.pauseDetector.wasRecentlyPaused(parts.now) && request.changes()) {
-            parts.network.sendReply(connection, sequence, PauseDetector.RETRY_ERROR);
+            respond.accept(PauseDetector.RETRY_ERROR);
         } else if (parts.proposals.leading()) {
-            handleAsLeader(connection, sequence, request);
+            handleAsLeader(request, respond);
         } else {
-            forwardToLeader(connection, sequence, request);
+            forwardToLeader(connection, request, respond);
         }
     }
 
+    private Reply hello(long connection, Request request) {
+        Hello hello = Hello.of(request);
+        if (parts.handshakes.isOfMember(hello)) {
+            parts.fullStop.onHello(parts.now, hello);
+        }
+        Reply reply = parts.handshakes.hello(connection, hello);
+        if (parts.handshakes.isCoordinator(connection)) {
+            parts.waitingCoordinators.onHello(request);
+        }
+        return reply;
+    }
+
     /** Handles a request that needs no leader. */
-    private void handleLocally(long connection, long sequence, Request request) {
-        switch (request.verb()) {
-            case HELLO -> {
-                Hello hello = Hello.of(request);
-                if (parts.handshakes.isOfMember(hello)) {
-                    parts.fullStop.onHello(parts.now, hello);
-                }
-                parts.handshakes.hello(connection, sequence, hello);
-                if (parts.handshakes.isCoordinator(connection)) {
-                    parts.waitingCoordinators.onHello(request);
-                }
-            }
-            case PING, INFO ->
-                parts.network.sendReply(connection, sequence, parts.queries.handle(request));
-            case LIST_USERS ->
-                parts.network.sendReply(
-                        connection,
-                        sequence,
-                        UserReplies.list(parts.enforcedCatalog.catalog(), request));
+    private Reply handleLocally(long connection, Request request) {
+        return switch (request.verb()) {
+            case HELLO -> hello(connection, request);
+            case PING, INFO -> parts.queries.handle(request);
+            case LIST_USERS -> UserReplies.list(parts.enforcedCatalog.catalog(), request);
             case GET_USERS ->
-                parts.network.sendReply(
-                        connection,
-                        sequence,
-                        UserReplies.fullTable(
-                                parts.enforcedCatalog.catalog(),
-                                parts.handshakes.isNode(connection)
-                                        || parts.handshakes.isCoordinator(connection)));
+                UserReplies.fullTable(
+                        parts.enforcedCatalog.catalog(),
+                        parts.handshakes.isNode(connection)
+                                || parts.handshakes.isCoordinator(connection));
             case SUBSCRIBE_VIEW -> {
                 parts.subscribers.add(connection, parts.handshakes.isNode(connection));
-                parts.network.sendReply(
-                        connection, sequence, ViewReplies.view(viewFor(connection), 0));
+                yield ViewReplies.view(viewFor(connection), 0);
             }
             case GET_VIEW ->
-                parts.network.sendReply(
-                        connection,
-                        sequence,
-                        parts.group.isStarting()
-                                ? CoordinatorGroup.starting()
-                                : ViewReplies.view(
-                                        viewFor(connection),
-                                        request.longOption(Option.IF_NEWER, -1)));
+                parts.group.isStarting()
+                        ? CoordinatorGroup.starting()
+                        : ViewReplies.view(
+                                viewFor(connection), request.longOption(Option.IF_NEWER, -1));
             default ->
-                parts.network.sendReply(
-                        connection,
-                        sequence,
-                        parts.group.isStarting()
-                                ? CoordinatorGroup.starting()
-                                : parts.queries.handle(request));
-        }
+                parts.group.isStarting()
+                        ? CoordinatorGroup.starting()
+                        : parts.queries.handle(request);
+        };
     }
 
     private View viewFor(long connection) {
@@ -96,28 +86,16 @@ final class RequestRouter {
     }
 
     /** Handles a change, or a query about state that only the leader has. */
-    private void handleAsLeader(long connection, long sequence, Request request) {
+    private void handleAsLeader(Request request, Consumer<Reply> respond) {
         switch (request.verb()) {
-            case STATUS, EXPLAIN, SAFE_TO_STOP ->
-                parts.network.sendReply(connection, sequence, query(request));
-            case LIST_COORDINATORS ->
-                parts.network.sendReply(connection, sequence, parts.members.list());
+            case STATUS, EXPLAIN, SAFE_TO_STOP -> respond.accept(query(request));
+            case LIST_COORDINATORS -> respond.accept(parts.members.list());
             case ADD_COORDINATOR, REMOVE_COORDINATOR ->
-                parts.members.change(
-                        parts.now,
-                        request,
-                        reply -> parts.network.sendReply(connection, sequence, reply));
+                parts.members.change(parts.now, request, respond);
             case LIBRARIES, INDEXES, SET_CONFIG ->
-                parts.catalogChanges.changeShared(
-                        parts.now,
-                        request,
-                        reply -> parts.network.sendReply(connection, sequence, reply));
-            case SET_USER, DELETE_USER ->
-                parts.catalogChanges.change(
-                        parts.now,
-                        request,
-                        reply -> parts.network.sendReply(connection, sequence, reply));
-            default -> parts.operatorRequests.request(connection, sequence, request);
+                parts.catalogChanges.changeShared(parts.now, request, respond);
+            case SET_USER, DELETE_USER -> parts.catalogChanges.change(parts.now, request, respond);
+            default -> parts.operatorRequests.request(request, respond);
         }
     }
 
@@ -125,18 +103,18 @@ final class RequestRouter {
      * Forwards a request to the leader, at most once. Without a leader, {@code STATUS} and {@code LIST_COORDINATORS}
      * are handled locally.
      */
-    private void forwardToLeader(long connection, long sequence, Request request) {
+    private void forwardToLeader(long connection, Request request, Consumer<Reply> respond) {
         if (parts.handshakes.isCoordinator(connection)) {
-            parts.network.sendReply(connection, sequence, parts.group.redirect());
+            respond.accept(parts.group.redirect());
         } else if (request.verb() == Verb.STATUS && parts.group.isLeaderless(parts.now)) {
-            parts.network.sendReply(connection, sequence, parts.group.statusWithoutLeader());
+            respond.accept(parts.group.statusWithoutLeader());
         } else if (request.verb() == Verb.LIST_COORDINATORS
                 && parts.group.isLeaderless(parts.now)) {
-            parts.network.sendReply(connection, sequence, parts.members.list());
+            respond.accept(parts.members.list());
         } else if (request.verb() == Verb.EXPLAIN && !parts.forwarding.knowsLeader()) {
-            parts.network.sendReply(connection, sequence, parts.queries.placement(request));
+            respond.accept(parts.queries.placement(request));
         } else {
-            parts.forwarding.forward(parts.now, connection, sequence, request);
+            parts.forwarding.forward(parts.now, request, respond);
         }
     }
 

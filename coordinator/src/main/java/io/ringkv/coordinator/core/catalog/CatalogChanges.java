@@ -42,7 +42,6 @@ public final class CatalogChanges {
             Proposals proposals,
             FormatUpgrade formatUpgrade,
             CatalogPropagation propagation) {
-
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.proposals = proposals;
@@ -66,28 +65,24 @@ public final class CatalogChanges {
             onReply.accept(Reply.ok().withBlock(metadata.catalog().libraries().encode()));
             return;
         }
-        proposals.submit(
-                () -> switch (request.verb()) {
-                    case SET_CONFIG -> decideSetting(request);
-                    case INDEXES -> decideIndexes(request);
-                    default -> decideLibraries(request);
-                },
-                reply -> {
-                    if (reply.isOk()) {
-                        propagation.awaitAllUp(now, reply.longField("users", 0), reply, onReply);
-                    } else {
-                        onReply.accept(reply);
-                    }
-                });
+        proposals.submit(() -> decideShared(request), reply -> {
+            if (reply.isOk()) {
+                propagation.awaitAllUp(now, reply.longField("users", 0), reply, onReply);
+            } else {
+                onReply.accept(reply);
+            }
+        });
     }
 
-    private Decision decideLibraries(Request request) {
-        return decide(catalog -> catalog.with(LibraryChange.apply(catalog.libraries(), request)));
-    }
-
-    private Decision decideIndexes(Request request) {
-        return decide(catalog -> catalog.with(
-                IndexChange.of(request).applyTo(catalog.indexes(), catalog.version() + 1)));
+    private Decision decideShared(Request request) {
+        return switch (request.verb()) {
+            case SET_CONFIG -> decideSetting(request);
+            case INDEXES ->
+                decide(catalog -> catalog.with(
+                        IndexChange.of(request).applyTo(catalog.indexes(), catalog.version() + 1)));
+            default ->
+                decide(catalog -> catalog.with(LibraryChange.apply(catalog.libraries(), request)));
+        };
     }
 
     /** @param change throws an IllegalArgumentException with the error for a Redis client */

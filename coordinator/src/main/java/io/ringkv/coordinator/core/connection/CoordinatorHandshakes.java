@@ -50,7 +50,6 @@ public final class CoordinatorHandshakes {
     }
 
     public void disconnected(long connection) {
-
         nodes.remove(connection);
         coordinators.remove(connection);
     }
@@ -64,11 +63,10 @@ public final class CoordinatorHandshakes {
         return coordinators.contains(connection);
     }
 
-    public void hello(long connection, long sequence, Hello request) {
+    public Reply hello(long connection, Hello request) {
         Reply refusal = refusal(request);
         if (refusal != null) {
-            network.sendReply(connection, sequence, refusal);
-            return;
+            return refusal;
         }
         if (request.role() == Hello.Role.NODE) {
             nodes.add(connection);
@@ -77,8 +75,7 @@ public final class CoordinatorHandshakes {
             coordinators.add(connection);
             network.allowOutOfOrderReplies(connection);
         }
-        network.sendReply(
-                connection, sequence, coordinators.contains(connection) ? info() : helloReply());
+        return coordinators.contains(connection) ? info() : helloReply();
     }
 
     /** Returns the reply to {@code INFO}: this process's identity in the cluster and in the group of coordinators. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,16 +34,14 @@ public final class Forwarding implements ConnectionOwner {
 
     /** One forwarded request. */
     private static final class ForwardedRequest {
-        final long connection;
-        final long sequence;
         final Request request;
+        final Consumer<Reply> respond;
         final long deadline;
         boolean sent;
 
-        ForwardedRequest(long connection, long sequence, Request request, long deadline) {
-            this.connection = connection;
-            this.sequence = sequence;
+        ForwardedRequest(Request request, Consumer<Reply> respond, long deadline) {
             this.request = request;
+            this.respond = respond;
             this.deadline = deadline;
         }
     }
@@ -68,10 +67,10 @@ public final class Forwarding implements ConnectionOwner {
         return group.get().remoteLeader() != null;
     }
 
-    public void forward(long now, long connection, long sequence, Request request) {
+    public void forward(long now, Request request, Consumer<Reply> respond) {
         Coordinator leader = group.get().remoteLeader();
         if (leader == null || inFlight.size() >= IN_FLIGHT_MAX) {
-            network.sendReply(connection, sequence, leader == null ? noLeader() : TOO_MANY);
+            respond.accept(leader == null ? noLeader() : TOO_MANY);
             return;
         }
         if (!leader.address().equals(leaderAddress)) {
@@ -82,8 +81,7 @@ public final class Forwarding implements ConnectionOwner {
             leaderAddress = leader.address();
         }
         inFlight.put(
-                "f" + ++tags,
-                new ForwardedRequest(connection, sequence, request, now + timeoutFor(request)));
+                "f" + ++tags, new ForwardedRequest(request, respond, now + timeoutFor(request)));
         sendAll();
     }
 
@@ -140,7 +138,7 @@ public final class Forwarding implements ConnectionOwner {
         if (forwarded != null) {
             // The other coordinator is no longer the leader, so it has changed nothing.
             boolean fromLeader = !reply.isError(ErrorCode.NOT_LEADER);
-            respond(forwarded, fromLeader ? reply.withTag(null) : noLeader());
+            forwarded.respond.accept(fromLeader ? reply.withTag(null) : noLeader());
         }
     }
 
@@ -151,8 +149,7 @@ public final class Forwarding implements ConnectionOwner {
         leaderAddress = "";
         List<ForwardedRequest> all = new ArrayList<>(inFlight.values());
         inFlight.clear();
-        all.forEach(forwarded ->
-                respond(forwarded, noReplyError(forwarded, "the connection to it broke")));
+        all.forEach(forwarded -> fail(forwarded, "the connection to it broke"));
     }
 
     private void closeConnection() {
@@ -172,23 +169,18 @@ public final class Forwarding implements ConnectionOwner {
         for (Map.Entry<String, ForwardedRequest> entry : new ArrayList<>(inFlight.entrySet())) {
             if (entry.getValue().deadline <= now) {
                 inFlight.remove(entry.getKey());
-                respond(
-                        entry.getValue(),
-                        noReplyError(entry.getValue(), "it did not answer in time"));
+                fail(entry.getValue(), "it did not answer in time");
             }
         }
     }
 
-    private void respond(ForwardedRequest forwarded, Reply reply) {
-        network.sendReply(forwarded.connection, forwarded.sequence, reply);
-    }
-
-    private static Reply noReplyError(ForwardedRequest forwarded, String reason) {
-        return forwarded.sent && forwarded.request.changes()
-                ? Reply.error(
-                        ErrorCode.CONNECTION_LOST,
-                        "the change was forwarded to the leading coordinator, and " + reason
-                                + ": it may have been made. Check STATUS, then retry")
-                : noLeader();
+    private static void fail(ForwardedRequest forwarded, String reason) {
+        forwarded.respond.accept(
+                forwarded.sent && forwarded.request.changes()
+                        ? Reply.error(
+                                ErrorCode.CONNECTION_LOST,
+                                "the change was forwarded to the leading coordinator, and " + reason
+                                        + ": it may have been made. Check STATUS, then retry")
+                        : noLeader());
     }
 }

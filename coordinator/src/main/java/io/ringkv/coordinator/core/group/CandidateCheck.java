@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.connection.ConnectionOwner;
+import io.ringkv.coordinator.core.connection.Inquirer;
 import io.ringkv.coordinator.port.LogMember;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.model.actor.Network;
@@ -9,81 +9,37 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
-import org.jspecify.annotations.Nullable;
-
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * Checks a coordinator before it is added: whether it responds at its address, has the expected id, and waits for this
- * log. The log itself would retry for a long time and could not name the problem. One check runs at a time.
+ * log. The log itself would retry for a long time and could not name the problem.
  */
-public final class CandidateCheck implements ConnectionOwner {
+public final class CandidateCheck extends Inquirer {
     private static final long TIMEOUT_NANOS = 2_000_000_000L;
 
     /** The log id reported by a coordinator that has not found its log yet. */
     private static final String NO_LOG = "-";
 
-    private record PendingCheck(LogMember candidate, Consumer<Reply> onResult, long deadline) {}
-
-    private final Network network;
     private final MetadataLog log;
-    private @Nullable PendingCheck pending;
-    private long candidateConnection = -1;
 
     public CandidateCheck(Network network, MetadataLog log) {
-        this.network = network;
+        super(network);
         this.log = log;
     }
 
     /** @param onResult receives the candidate's {@code INFO} reply, or an error */
     void start(long now, LogMember candidate, Consumer<Reply> onResult) {
-        pending = new PendingCheck(candidate, onResult, now + TIMEOUT_NANOS);
-        candidateConnection = network.connect(
-                candidate.coordinator().host(), candidate.coordinator().port());
-    }
-
-    @Override
-    public boolean owns(long connection) {
-        return pending != null && connection == candidateConnection;
-    }
-
-    @Override
-    public void connected(long connection) {
         // Any client may name a candidate, so the candidate gets no secret. Its reply proves
         // nothing; the log itself admits only members with the secret.
-        network.request(connection, Request.of(Verb.INFO));
-    }
-
-    @Override
-    public void reply(long connection, Reply reply) {
-        PendingCheck check = pending;
-        if (check != null) {
-            network.close(connection);
-            finish(check, validate(check.candidate, reply));
-        }
-    }
-
-    @Override
-    public void disconnected(long connection) {
-        PendingCheck check = pending;
-        if (check != null) {
-            finish(check, unavailable(check.candidate));
-        }
-    }
-
-    @Override
-    public void tick(long now) {
-        PendingCheck check = pending;
-        if (check != null && check.deadline <= now) {
-            network.close(candidateConnection);
-            finish(check, unavailable(check.candidate));
-        }
-    }
-
-    private void finish(PendingCheck check, Reply reply) {
-        pending = null;
-        candidateConnection = -1;
-        check.onResult.accept(reply);
+        inquire(
+                network.connect(
+                        candidate.coordinator().host(), candidate.coordinator().port()),
+                now + TIMEOUT_NANOS,
+                List.of(Request.of(Verb.INFO)),
+                info -> onResult.accept(
+                        info == null ? unavailable(candidate) : validate(candidate, info)));
     }
 
     private Reply validate(LogMember candidate, Reply info) {

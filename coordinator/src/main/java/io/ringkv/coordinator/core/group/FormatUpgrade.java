@@ -1,6 +1,6 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.connection.ConnectionOwner;
+import io.ringkv.coordinator.core.connection.Inquirer;
 import io.ringkv.coordinator.core.legacy.FullStopUpgrade;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -19,6 +19,8 @@ import io.ringkv.protocol.view.Coordinator;
 import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +31,9 @@ import java.util.function.Supplier;
  * Raises the format version of the cluster once every member supports a newer one. Nodes report theirs with each
  * heartbeat. Other coordinators are queried one after the other, because they must be able to read the log as well.
  */
-public final class FormatUpgrade implements ConnectionOwner {
+public final class FormatUpgrade extends Inquirer {
     private static final long QUERY_INTERVAL_NANOS = 2_000_000_000L;
 
-    private final Network network;
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final FullStopUpgrade fullStop;
@@ -43,9 +44,7 @@ public final class FormatUpgrade implements ConnectionOwner {
     private final Map<String, CrossSlot> coordinators = new TreeMap<>();
 
     private String queriedId = "";
-    private long queryConnection = -1;
     private long nextQueryAt;
-    private long queriedAt;
 
     /**
      * @param self returns the id of this coordinator
@@ -58,8 +57,8 @@ public final class FormatUpgrade implements ConnectionOwner {
             FullStopUpgrade fullStop,
             Supplier<String> self,
             CrossSlot ownCrossSlot) {
+        super(network);
         this.ownCrossSlot = ownCrossSlot;
-        this.network = network;
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.fullStop = fullStop;
@@ -72,8 +71,7 @@ public final class FormatUpgrade implements ConnectionOwner {
 
     /** Queries the next coordinator, while the cluster could use a newer format. */
     public void tickAsLeader(long now) {
-
-        if (!isPending() || now < nextQueryAt || queryConnection >= 0) {
+        if (!isPending() || now < nextQueryAt || isInquiring()) {
             return;
         }
         // They take turns, so that one which is down hides no other.
@@ -83,10 +81,14 @@ public final class FormatUpgrade implements ConnectionOwner {
                     .filter(each -> each.id().compareTo(queriedId) > 0)
                     .findFirst()
                     .orElse(unknown.get(0));
-            queriedAt = now;
             nextQueryAt = now + QUERY_INTERVAL_NANOS;
             queriedId = other.id();
-            queryConnection = network.connect(other.host(), other.port());
+            // The reply to a client's HELLO has the format, and needs no login.
+            inquire(
+                    network.connect(other.host(), other.port()),
+                    nextQueryAt,
+                    List.of(Request.builder(Verb.HELLO).argument("1").build()),
+                    reply -> onHelloReply(now, reply));
         }
     }
 
@@ -152,43 +154,15 @@ public final class FormatUpgrade implements ConnectionOwner {
                                 + String.join(", ", outdatedMembers)));
     }
 
-    @Override
-    public boolean owns(long connection) {
-        return queryConnection >= 0 && connection == queryConnection;
-    }
-
-    @Override
-    public void connected(long connection) {
-        // The reply to a client's HELLO has the format, and needs no login.
-        network.request(connection, Request.builder(Verb.HELLO).argument("1").build());
-    }
-
-    @Override
-    public void reply(long connection, Reply reply) {
-        if (reply.isOk()) {
+    private void onHelloReply(long queriedAt, @Nullable Reply reply) {
+        if (reply != null && reply.isOk()) {
             long format = reply.longField("format", 0);
             fullStop.onCoordinatorFormat(queriedAt, queriedId, format);
             if (format >= Formats.CURRENT) {
                 coordinators.put(
                         queriedId, CrossSlot.reportedAs(reply.field("default-cross-slot")));
-
                 nextQueryAt = 0;
             }
-        }
-        network.close(connection);
-        queryConnection = -1;
-    }
-
-    @Override
-    public void disconnected(long connection) {
-        queryConnection = -1;
-    }
-
-    @Override
-    public void tick(long now) {
-        if (queryConnection >= 0 && now >= nextQueryAt) {
-            network.close(queryConnection);
-            queryConnection = -1;
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.group;
 
-import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
+import io.ringkv.coordinator.core.connection.Inquirer;
 import io.ringkv.coordinator.core.metadata.MetadataRecord;
 import io.ringkv.hashing.Shards;
 import io.ringkv.model.access.Catalog;
@@ -14,10 +14,10 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.ViewCodec;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -25,18 +25,15 @@ import java.util.function.Consumer;
  * Collects the views of nodes for a rebuild. It queries every node that tries to register, at its advertised address.
  * No node is admitted before {@link Rebuild} has enough views, and nodes retry by themselves.
  */
-public final class RebuildViewCollector implements ConnectionOwner {
+public final class RebuildViewCollector extends Inquirer {
     private static final String VIEW_TAG = "v";
     private static final String USERS_TAG = "u";
     private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
-    private record ViewQuery(String id, long deadline) {}
-
     private final Rebuild rebuild;
-    private final Network network;
     private final String secret;
     private final Consumer<String> journal;
-    private final Map<Long, ViewQuery> pending = new TreeMap<>();
+    private final Set<String> beingQueried = new TreeSet<>();
     private final Set<String> nodesWithShards = new TreeSet<>();
     /** The newest users that a node has sent. */
     private Catalog catalog = Catalog.NONE;
@@ -46,27 +43,29 @@ public final class RebuildViewCollector implements ConnectionOwner {
 
     public RebuildViewCollector(
             Rebuild rebuild, Network network, String secret, Consumer<String> journal) {
+        super(network);
         this.rebuild = rebuild;
-        this.network = network;
         this.secret = secret;
         this.journal = journal;
     }
 
-    public void register(long connection, long sequence, Request request) {
+    /** Returns the refusal of this registration. */
+    public Reply register(Request request) {
         String id = request.argument(0);
         rebuild.observeEpoch(request.longOption(Option.EPOCH, 0));
-        if (pending.values().stream().noneMatch(query -> query.id.equals(id))) {
-            int port = Integer.parseInt(request.argument(2));
-            pending.put(
-                    connect(id, request.argument(1), port), new ViewQuery(id, now + TIMEOUT_NANOS));
+        if (beingQueried.add(id)) {
+            List<Request> requests = List.of(
+                    CoordinatorHello.with(secret).option(Option.TO, id).build(),
+                    Request.builder(Verb.GET_USERS).tag(USERS_TAG).build(),
+                    Request.builder(Verb.GET_VIEW).tag(VIEW_TAG).build());
+            long connection =
+                    connect(id, request.argument(1), Integer.parseInt(request.argument(2)));
+            inquire(connection, now + TIMEOUT_NANOS, requests, reply -> onView(id, reply));
         }
-        network.sendReply(
-                connection,
-                sequence,
-                Reply.error(
-                        ErrorCode.STARTING,
-                        "the coordinator is being rebuilt from the views of nodes; " + id
-                                + " is admitted after that"));
+        return Reply.error(
+                ErrorCode.STARTING,
+                "the coordinator is being rebuilt from the views of nodes; " + id
+                        + " is admitted after that");
     }
 
     /** Without a view, only registrations show which nodes have several shards. */
@@ -81,62 +80,31 @@ public final class RebuildViewCollector implements ConnectionOwner {
     }
 
     @Override
-    public boolean owns(long connection) {
-        return pending.containsKey(connection);
-    }
-
-    @Override
-    public void connected(long connection) {
-        ViewQuery query = pending.get(connection);
-        if (query == null) {
-            return;
-        }
-        network.request(
-                connection,
-                CoordinatorHello.with(secret).option(Option.TO, query.id).build());
-        network.request(
-                connection, Request.builder(Verb.GET_USERS).tag(USERS_TAG).build());
-        network.request(connection, Request.builder(Verb.GET_VIEW).tag(VIEW_TAG).build());
-    }
-
-    @Override
     public void reply(long connection, Reply reply) {
         if (USERS_TAG.equals(reply.tag())) {
 
             byte[] block = reply.block();
             Catalog received = block == null ? Catalog.NONE : Catalog.decode(block);
             catalog = received.version() > catalog.version() ? received : catalog;
-            return;
-        }
-        boolean isView = VIEW_TAG.equals(reply.tag());
-        ViewQuery query = pending.get(connection);
-        if (query == null || !isView && reply.isOk()) {
-            return;
-        }
-        pending.remove(connection);
-        network.close(connection);
-        byte[] block = reply.block();
-        if (isView && reply.isOk() && block != null) {
-            rebuild.addView(query.id, ViewCodec.decode(block));
+        } else {
+            super.reply(connection, reply);
         }
     }
 
-    @Override
-    public void disconnected(long connection) {
-        pending.remove(connection);
+    private void onView(String id, @Nullable Reply reply) {
+        beingQueried.remove(id);
+        byte[] view = reply != null && VIEW_TAG.equals(reply.tag()) && reply.isOk()
+                ? reply.block()
+                : null;
+        if (view != null) {
+            rebuild.addView(id, ViewCodec.decode(view));
+        }
     }
 
     @Override
     public void tick(long at) {
         now = at;
-        List<Long> timedOut = pending.entrySet().stream()
-                .filter(entry -> entry.getValue().deadline <= at)
-                .map(Map.Entry::getKey)
-                .toList();
-        timedOut.forEach(connection -> {
-            pending.remove(connection);
-            network.close(connection);
-        });
+        super.tick(at);
     }
 
     /** Returns the record with the rebuilt metadata, once there are enough views. */

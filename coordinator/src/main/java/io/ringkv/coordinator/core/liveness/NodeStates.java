@@ -6,6 +6,7 @@ import io.ringkv.model.cluster.NodeCapacity;
 import io.ringkv.model.cluster.ShardLoad;
 import io.ringkv.model.cluster.SlotSizes;
 import io.ringkv.model.cluster.SuspectScope;
+import io.ringkv.model.request.Heartbeat;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
@@ -84,7 +85,31 @@ public final class NodeStates {
         /** Until then, a lag in the consistency group is not reported. A node that has just registered gets no such time. */
         public long mayLagUntil = Long.MIN_VALUE;
 
-        void reportLagging(SlotSet slots) {
+        /** Takes over what the node says in a heartbeat. */
+        public void update(Heartbeat.Report report) {
+            epoch = report.epoch();
+            writes = report.writes();
+            catalogVersion = report.catalogVersion();
+            load = report.load();
+            capacity = report.capacity();
+
+            Heartbeat.Setup setup = report.setup();
+            format = setup.format();
+            clusterPort = setup.clusterPort();
+            sentinelPort = setup.sentinelPort();
+            replicaPort = setup.replicaPort();
+            clientCapacity = setup.clientCapacity();
+
+            Heartbeat.Health health = report.health();
+            storeState = health.store();
+            unhealthyReason = health.unhealthyReason();
+            suspects = health.suspects();
+            unconnectedPeers.report(health.unconnected());
+            reportLagging(health.laggingSlots());
+            awaitsReplica = health.awaitsReplica();
+        }
+
+        private void reportLagging(SlotSet slots) {
             laggingSlots = slots;
             if (!slots.contains(Slots.TRANSACTION_LOG)) {
                 mayLagUntil = Long.MAX_VALUE;

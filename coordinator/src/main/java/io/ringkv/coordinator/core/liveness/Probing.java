@@ -1,7 +1,7 @@
 package io.ringkv.coordinator.core.liveness;
 
-import io.ringkv.coordinator.core.connection.ConnectionOwner;
 import io.ringkv.coordinator.core.connection.CoordinatorHello;
+import io.ringkv.coordinator.core.connection.Inquirer;
 import io.ringkv.model.actor.Network;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -12,16 +12,16 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * Probes nodes over short-lived connections, with one request each: whether a node responds at its advertised address,
  * or, with {@code PROBE}, whether it reaches another node.
  */
-public final class Probing implements ConnectionOwner {
+public final class Probing extends Inquirer {
     private static final long TIMEOUT_NANOS = 1_500_000_000L;
     private static final String PROBE_TAG = "p";
 
@@ -33,108 +33,55 @@ public final class Probing implements ConnectionOwner {
         NONE
     }
 
-    private record PendingProbe(
-            String targetId,
-            @Nullable Member prober,
-            Member target,
-            BiConsumer<String, ProbeResult> onResult,
-            long deadline) {}
-
-    private final Network network;
     private final String secret;
     private final Supplier<View> view;
-    private final Map<Long, PendingProbe> inFlight = new LinkedHashMap<>();
 
     public Probing(Network network, String secret, Supplier<View> view) {
+        super(network);
         this.view = view;
-        this.network = network;
-        this.secret = secret;
-    }
 
-    @Override
-    public boolean owns(long connection) {
-        return inFlight.containsKey(connection);
+        this.secret = secret;
     }
 
     /** Checks whether a node responds to this process at its advertised address. */
     public void ping(long now, Member node, BiConsumer<String, ProbeResult> onResult) {
-        inFlight.put(
-                network.connect(node, view.get()),
-                new PendingProbe(node.id(), null, node, onResult, now + TIMEOUT_NANOS));
+        ask(
+                now,
+                node,
+                Request.builder(Verb.PING),
+                reply -> onResult.accept(node.id(), reached(reply != null)));
     }
 
     /** Checks whether one node reaches another. */
     void probe(long now, Member via, Member target, BiConsumer<String, ProbeResult> onResult) {
-        inFlight.put(
-                network.connect(via, view.get()),
-                new PendingProbe(target.id(), via, target, onResult, now + TIMEOUT_NANOS));
-    }
-
-    @Override
-    public void connected(long connection) {
-        PendingProbe pending = inFlight.get(connection);
-        if (pending == null) {
-            return;
-        }
-        Member prober = pending.prober;
-        network.request(
-                connection,
-                CoordinatorHello.with(secret)
-                        .option(Option.TO, prober == null ? pending.target.id() : prober.id())
-                        .build());
-        network.request(
-                connection,
-                prober == null
-                        ? Request.builder(Verb.PING).tag(PROBE_TAG).build()
-                        : Request.builder(Verb.PROBE)
-                                .tag(PROBE_TAG)
-                                .argument(pending.target.host())
-                                .argument(Integer.toString(pending.target.port()))
-                                .build());
-    }
-
-    @Override
-    public void reply(long connection, Reply reply) {
-        PendingProbe pending = inFlight.get(connection);
-        if (pending == null) {
-            return;
-        }
-        boolean isProbeReply = PROBE_TAG.equals(reply.tag());
-        if (!isProbeReply && reply.isOk()) {
-            return;
-        }
-        inFlight.remove(connection);
-        network.close(connection);
-        pending.onResult.accept(
-                pending.targetId,
-                pending.prober == null
-                        ? reached(isProbeReply)
-                        : isProbeReply && reply.isOk()
+        Request.Builder probe = Request.builder(Verb.PROBE)
+                .argument(target.host())
+                .argument(Integer.toString(target.port()));
+        ask(
+                now,
+                via,
+                probe,
+                reply -> onResult.accept(
+                        target.id(),
+                        reply != null && reply.isOk()
                                 ? reached("1".equals(reply.field("reachable")))
-                                : ProbeResult.NONE);
+                                : ProbeResult.NONE));
+    }
+
+    /** @param onReply receives null if the node does not reply, or rejects the handshake */
+    private void ask(
+            long now, Member node, Request.Builder request, Consumer<@Nullable Reply> onReply) {
+        Request hello =
+                CoordinatorHello.with(secret).option(Option.TO, node.id()).build();
+        inquire(
+                network.connect(node, view.get()),
+                now + TIMEOUT_NANOS,
+                List.of(hello, request.tag(PROBE_TAG).build()),
+                reply -> onReply.accept(
+                        reply != null && PROBE_TAG.equals(reply.tag()) ? reply : null));
     }
 
     private static ProbeResult reached(boolean reachable) {
         return reachable ? ProbeResult.REACHED : ProbeResult.NOT_REACHED;
-    }
-
-    @Override
-    public void disconnected(long connection) {
-        PendingProbe pending = inFlight.remove(connection);
-        if (pending != null) {
-            pending.onResult.accept(
-                    pending.targetId,
-                    pending.prober == null ? ProbeResult.NOT_REACHED : ProbeResult.NONE);
-        }
-    }
-
-    @Override
-    public void tick(long now) {
-        for (Map.Entry<Long, PendingProbe> entry : new LinkedHashMap<>(inFlight).entrySet()) {
-            if (entry.getValue().deadline <= now) {
-                network.close(entry.getKey());
-                disconnected(entry.getKey());
-            }
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.ringkv.coordinator.core.membership;
 
-import io.ringkv.coordinator.core.liveness.HeartbeatReader;
 import io.ringkv.coordinator.core.liveness.NodeStates;
 import io.ringkv.coordinator.core.liveness.Probing;
 import io.ringkv.coordinator.core.metadata.Metadata;
@@ -8,7 +7,6 @@ import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.metadata.Target;
 import io.ringkv.coordinator.core.move.Colocator;
 import io.ringkv.hashing.Shards;
-import io.ringkv.model.actor.Network;
 import io.ringkv.model.actor.WallClock;
 import io.ringkv.model.request.Heartbeat;
 import io.ringkv.protocol.ErrorCode;
@@ -17,9 +15,10 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.Member;
 
+import java.util.function.Consumer;
+
 /** Handles {@code HEARTBEAT}: records a node's report, and admits a node that is not UP yet. */
 public final class Heartbeats {
-    private final Network network;
     private final Metadata metadata;
     private final NodeStates nodeStates;
     private final Membership membership;
@@ -30,7 +29,6 @@ public final class Heartbeats {
     private final long nodeTimeoutNanos;
 
     public Heartbeats(
-            Network network,
             Metadata metadata,
             NodeStates nodeStates,
             Membership membership,
@@ -39,7 +37,6 @@ public final class Heartbeats {
             Colocator colocator,
             WallClock clock,
             long nodeTimeoutNanos) {
-        this.network = network;
         this.metadata = metadata;
         this.nodeStates = nodeStates;
         this.membership = membership;
@@ -50,30 +47,27 @@ public final class Heartbeats {
         this.nodeTimeoutNanos = nodeTimeoutNanos;
     }
 
-    public void heartbeat(long now, long connection, long sequence, Heartbeat heartbeat) {
+    public void heartbeat(long now, long connection, Heartbeat heartbeat, Consumer<Reply> respond) {
         Member member = metadata.view().member(heartbeat.node());
         NodeStates.Node node = nodeStates.of(heartbeat.node());
         boolean isPulse = heartbeat instanceof Heartbeat.Pulse;
         if (member == null
                 || (isPulse ? node.connection < 0 : node.connection != connection)
                 || member.incarnation() != heartbeat.incarnation()) {
-            network.sendReply(
-                    connection,
-                    sequence,
-                    Reply.error(
-                            ErrorCode.STALE_EPOCH,
-                            "this incarnation is not registered on this connection; register again"));
+            respond.accept(Reply.error(
+                    ErrorCode.STALE_EPOCH,
+                    "this incarnation is not registered on this connection; register again"));
             return;
         }
         node.lastHeartbeatAt = now;
         if (heartbeat instanceof Heartbeat.Pulse pulse) {
             // A slow sync or a garbage collection gets as much time as a silent process does.
             node.stalled = pulse.turnAgeNanos() > nodeTimeoutNanos;
-            network.sendReply(connection, sequence, Reply.ok());
+            respond.accept(Reply.ok());
             return;
         }
         Heartbeat.Report report = (Heartbeat.Report) heartbeat;
-        HeartbeatReader.read(report, node);
+        node.update(report);
         if (Membership.isCurrentProcess(metadata.view(), member.id(), member.incarnation())) {
             nodeStates.of(member.node()).shards =
                     (int) Math.min(Shards.MAX, report.setup().shards());
@@ -86,10 +80,7 @@ public final class Heartbeats {
                 .with("users", metadata.catalog().version())
                 .with("moves", target.mode() == Target.Mode.RUNNING ? "running" : "paused")
                 .with("throttle", shareOf(member, target.bytesPerSecond()));
-        network.sendReply(
-                connection,
-                sequence,
-                colocator.expeditesMoves() ? reply.with("expedite", 1) : reply);
+        respond.accept(colocator.expeditesMoves() ? reply.with("expedite", 1) : reply);
         proposals.propose(() -> membership.onHeartbeat(member.id()));
         if (membership.awaitsAdmission(member)) {
             admit(now, member, node);

@@ -8,7 +8,6 @@ import io.ringkv.coordinator.core.metadata.Decision;
 import io.ringkv.coordinator.core.metadata.Metadata;
 import io.ringkv.coordinator.core.metadata.Proposals;
 import io.ringkv.coordinator.core.move.Moves;
-import io.ringkv.model.actor.Network;
 import io.ringkv.model.actor.WallClock;
 import io.ringkv.model.cluster.SlotSizes;
 import io.ringkv.model.cluster.SlotTerms;
@@ -32,7 +31,6 @@ import java.util.function.LongSupplier;
  */
 public final class Registration {
     private final CoordinatorConfig config;
-    private final Network network;
     private final CoordinatorHandshakes handshakes;
     private final Metadata metadata;
     private final NodeStates nodeStates;
@@ -46,7 +44,6 @@ public final class Registration {
 
     public Registration(
             CoordinatorConfig config,
-            Network network,
             CoordinatorHandshakes handshakes,
             Metadata metadata,
             NodeStates nodeStates,
@@ -58,7 +55,6 @@ public final class Registration {
             WallClock clock,
             Consumer<String> journal) {
         this.config = config;
-        this.network = network;
         this.handshakes = handshakes;
         this.metadata = metadata;
         this.nodeStates = nodeStates;
@@ -71,23 +67,20 @@ public final class Registration {
         this.journal = journal;
     }
 
-    public void register(long connection, long sequence, NodeRegistration request) {
+    public void register(long connection, NodeRegistration request, Consumer<Reply> respond) {
         proposals.submit(() -> membership.register(request, anotherIsAlive(request)), reply -> {
             if (!reply.isOk()) {
-                refuse(request, reply, refusal -> network.sendReply(connection, sequence, refusal));
+                refuse(request, reply, respond);
                 return;
             }
             if (handshakes.isNode(connection)) {
                 // If the connection has broken meanwhile, no later event would report that.
                 registered(connection, request);
             }
-            network.sendReply(
-                    connection,
-                    sequence,
-                    reply.with("epoch", metadata.view().epoch())
-                            // The node may lead slots before its first heartbeat is answered.
-                            .with("clock", clock.millis())
-                            .with("format", Formats.CURRENT));
+            respond.accept(reply.with("epoch", metadata.view().epoch())
+                    // The node may lead slots before its first heartbeat is answered.
+                    .with("clock", clock.millis())
+                    .with("format", Formats.CURRENT));
         });
     }
 
@@ -130,49 +123,45 @@ public final class Registration {
     }
 
     /** Handles {@code ACTIVE}: the primaries have finished the recovery of these terms. */
-    public void active(long connection, long sequence, Request request) {
+    public void active(Request request, Consumer<Reply> respond) {
         List<SlotTerms.Entry> terms = SlotTerms.decode(request.requiredValue());
-        proposals.submit(
-                () -> membership.active(terms),
-                reply -> network.sendReply(connection, sequence, reply));
+        proposals.submit(() -> membership.active(terms), respond);
     }
 
     /**
      * Handles {@code HAND_OVER}: a primary names in-sync followers as its successors. The block has a line for each,
      * such as {@code n2 0-100,205}.
      */
-    public void handOff(long connection, long sequence, Request request) {
+    public void handOff(Request request, Consumer<Reply> respond) {
         HandoffRequest handoff = HandoffRequest.parse(request.requiredValue());
-        proposals.submit(
-                () -> membership.handOff(request, handoff),
-                reply -> network.sendReply(connection, sequence, reply));
+        proposals.submit(() -> membership.handOff(request, handoff), respond);
     }
 
     /** Handles {@code PROMOTE}: a primary names slots whose pending replica set is in sync with it. */
-    public void promote(long connection, long sequence, Request request) {
+    public void promote(Request request, Consumer<Reply> respond) {
         List<SlotTerms.Entry> terms = SlotTerms.decode(request.requiredValue());
         proposals.submit(
                 () -> moves.promote(
                         request.argument(0), request.longOption(Option.INCARNATION, 0), terms),
-                reply -> network.sendReply(connection, sequence, reply));
+                respond);
     }
 
     /** Handles {@code SLOT_SIZES}, which plans use as estimates. */
-    public void sizes(long connection, long sequence, Request request) {
+    public void sizes(Request request, Consumer<Reply> respond) {
         nodeStates.of(request.argument(0)).sizes = SlotSizes.decode(request.requiredValue());
-        network.sendReply(connection, sequence, Reply.ok());
+        respond.accept(Reply.ok());
     }
 
     /** Handles {@code RELEASE}: a node names slots that it still has although no replica set includes it. */
-    public void release(long connection, long sequence, Request request) {
+    public void release(Request request, Consumer<Reply> respond) {
         List<SlotTerms.Entry> terms = SlotTerms.decode(request.requiredValue());
         String dataId = request.option(Option.DATA_ID);
         Disk disk = new Disk(request.argument(0), dataId == null ? "" : dataId);
-        network.sendReply(connection, sequence, moves.release(disk, terms));
+        respond.accept(moves.release(disk, terms));
     }
 
     /** Handles a node that shuts down gracefully, so that the cluster does not wait for its timeout. */
-    public void unregister(long connection, long sequence, Request request) {
+    public void unregister(Request request, Consumer<Reply> respond) {
         String id = request.argument(0);
         long incarnation = request.longOption(Option.INCARNATION, nodeStates.of(id).incarnation);
         proposals.submit(
@@ -180,6 +169,6 @@ public final class Registration {
                     boolean same = nodeStates.of(id).incarnation == incarnation;
                     return new Decision(same ? membership.down(id) : List.of(), Reply.ok());
                 },
-                reply -> network.sendReply(connection, sequence, reply));
+                respond);
     }
 }

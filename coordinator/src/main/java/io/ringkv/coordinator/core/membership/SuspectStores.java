@@ -40,7 +40,7 @@ public final class SuspectStores {
                 && (state.isRecovering() || PrimarySelector.lacksPrimary(view, state.assignment()))
                 && state.replicaSets().stream()
                         .anyMatch(replicaSet -> !Majority.of(
-                                replicaSet, voter -> isPresentAndIntact(view, voter))));
+                                replicaSet, voter -> nodeStates.isPresentAndIntact(view, voter))));
     }
 
     /**
@@ -49,11 +49,6 @@ public final class SuspectStores {
      */
     SlotSet waitingForMinority() {
         return blockedSlots().without(slotsMissingVoters(true));
-    }
-
-    private boolean isPresentAndIntact(View view, Disk voter) {
-        Member holder = view.holder(voter);
-        return holder != null && !holder.suspect() && nodeStates.isPresent(view, voter);
     }
 
     /**

@@ -73,8 +73,9 @@ class FormatUpgradeTest {
         cluster.apply(List.of(new MetadataRecord.CoordinatorsChanged(
                 List.of(new Coordinator("c1", "h1", 5000), new Coordinator("c2", "h2", 5000)))));
         cluster.nodeStates.of("n1").format = Formats.CURRENT;
+        ScriptedNetwork network = new ScriptedNetwork();
         FormatUpgrade upgrade = new FormatUpgrade(
-                new ScriptedNetwork(),
+                network,
                 cluster.metadata,
                 cluster.nodeStates,
                 new FullStopUpgrade(cluster.metadata),
@@ -84,7 +85,8 @@ class FormatUpgradeTest {
 
         upgrade.tickAsLeader(0);
         upgrade.reply(
-                0, Reply.ok().with("format", Formats.CURRENT).with("default-cross-slot", ofOther));
+                network.openedTo("h2:5000"),
+                Reply.ok().with("format", Formats.CURRENT).with("default-cross-slot", ofOther));
         cluster.apply(upgrade.upgradeRecords(0));
 
         assertThat(cluster.metadata.catalog().settings().values())

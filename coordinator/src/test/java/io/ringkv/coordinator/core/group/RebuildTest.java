@@ -247,12 +247,12 @@ class RebuildTest {
                 new RebuildViewCollector(new Rebuild(Set.of()), network, "", what -> {});
         Request registration = Cluster.registration("n1", 1, "d1").build();
         collector.tick(0);
-        collector.register(1, 0, registration);
-        collector.register(1, 1, registration);
+        collector.register(registration);
+        collector.register(registration);
         assertThat(network.connects()).hasSize(1);
         collector.tick(6 * ScriptedCoordinator.SECOND);
         assertThat(network.closed()).hasSize(1);
-        collector.register(1, 2, registration);
+        collector.register(registration);
         assertThat(network.connects()).hasSize(2);
     }
 }

@@ -39,7 +39,6 @@ class HeartbeatsTest {
             new FullStopUpgrade(cluster.metadata)::refusal);
     private final Probing probing = new Probing(network, "", View::none);
     private final Heartbeats heartbeats = new Heartbeats(
-            network,
             cluster.metadata,
             cluster.nodeStates,
             cluster.membership,
@@ -69,7 +68,8 @@ class HeartbeatsTest {
     }
 
     private Reply sendHeartbeat(long now, Request.Builder heartbeat) {
-        heartbeats.heartbeat(now, 9, 0, Heartbeat.of(heartbeat.build()));
+        heartbeats.heartbeat(
+                now, 9, Heartbeat.of(heartbeat.build()), sent -> network.sendReply(9, 0, sent));
         return network.lastReplyOn(9);
     }
 
@@ -120,8 +120,8 @@ class HeartbeatsTest {
         heartbeats.heartbeat(
                 99,
                 10,
-                0,
-                Heartbeat.of(heartbeat(9).option(Option.TURN_AGE, "3500ms").build()));
+                Heartbeat.of(heartbeat(9).option(Option.TURN_AGE, "3500ms").build()),
+                sent -> network.sendReply(10, 0, sent));
         Reply reply = network.lastReplyOn(10);
         assertThat(reply.isOk()).isTrue();
         NodeStates.Node node = cluster.nodeStates.of("n9");
