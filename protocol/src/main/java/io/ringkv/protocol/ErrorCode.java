@@ -1,7 +1,5 @@
 package io.ringkv.protocol;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * All error codes that a server of this build sends in {@code ERR class CODE} replies, each with its class. The code
  * says what happened. The class says whether anything may have been applied.
@@ -79,15 +77,5 @@ public enum ErrorCode {
     /** Returns the class of the error, which says what the caller may do about it. */
     public ErrorClass errorClass() {
         return errorClass;
-    }
-
-    /** Returns the code of this name, or null for a name that only a newer server knows. */
-    public static @Nullable ErrorCode named(String name) {
-        for (ErrorCode code : values()) {
-            if (code.name().equals(name)) {
-                return code;
-            }
-        }
-        return null;
     }
 }

@@ -75,7 +75,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "membership",
                             "loss",
                             "group",
-                            "users",
+                            "catalog",
                             "status"),
                     List.of("metadata")),
             new PackageOrder(

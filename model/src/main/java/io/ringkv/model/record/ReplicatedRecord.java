@@ -60,18 +60,6 @@ public record ReplicatedRecord(
     /** The most request ids that a record can drop. */
     public static final int DROPPED_IDS_MAX = 8;
 
-    /** A record that does not carry the length of the replaced row, or replaces none. */
-    public ReplicatedRecord(
-            int slot,
-            long term,
-            Version previous,
-            boolean replacesLive,
-            byte[] key,
-            Row row,
-            @Nullable StoredRequestId storedId) {
-        this(slot, term, previous, replacesLive, key, row, storedId, UNKNOWN_LENGTH);
-    }
-
     /** A record that is a complete operation by itself. */
     public ReplicatedRecord(
             int slot,

@@ -102,7 +102,6 @@ public record ScanRequest(
             boolean packed, boolean values, boolean sample, boolean keyOnly, boolean noKey) {
         public static final Output PLAIN = new Output(false, false, false, false, false);
         public static final Output PACKED = new Output(true, false, false, false, false);
-        public static final Output SAMPLE = new Output(false, false, true, false, false);
         public static final Output RANDOM_KEY = new Output(false, false, true, true, false);
 
         public boolean hasKey() {
@@ -232,10 +231,6 @@ public record ScanRequest(
 
     public ScanRequest with(Filter other) {
         return new ScanRequest(verb, scope, other, page, output, replicas, mode, header);
-    }
-
-    public ScanRequest with(Output other) {
-        return new ScanRequest(verb, scope, filter, page, other, replicas, mode, header);
     }
 
     public ScanRequest with(Mode other) {

@@ -83,7 +83,8 @@ class RecordTest {
                 false,
                 VALUE,
                 Row.tombstone(16383, VALUE, new Version(3, 5), null),
-                null);
+                null,
+                ReplicatedRecord.UNKNOWN_LENGTH);
         byte[] block = new byte[putRecord.wireBytes() + tombstoneRecord.wireBytes()];
         assertThat(tombstoneRecord.encode(block, putRecord.encode(block, 0)))
                 .isEqualTo(block.length);
@@ -110,7 +111,8 @@ class RecordTest {
                 false,
                 KEY,
                 Row.put(9, KEY, new Version(3, 4), null, VALUE),
-                null);
+                null,
+                ReplicatedRecord.UNKNOWN_LENGTH);
         byte[] block = new byte[record.wireBytes()];
         record.encode(block, 0);
         for (int length = 1; length < block.length; length++) {

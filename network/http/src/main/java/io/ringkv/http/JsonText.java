@@ -3,11 +3,12 @@ package io.ringkv.http;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 
+import io.ringkv.runtime.text.Utf8;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Base64;
 
 /** Writes one JSON object. */
@@ -27,9 +28,8 @@ final class JsonText {
 
     /** Writes bytes as text if they are UTF-8, else as {@code {"b64": ...}}, as {@code kv --output json} does. */
     static void writeBytes(JsonGenerator json, byte[] bytes) throws IOException {
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        if (Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8))) {
-            json.writeString(text);
+        if (Utf8.isValid(bytes)) {
+            json.writeString(new String(bytes, StandardCharsets.UTF_8));
         } else {
             json.writeStartObject();
             json.writeStringField("b64", Base64.getEncoder().encodeToString(bytes));

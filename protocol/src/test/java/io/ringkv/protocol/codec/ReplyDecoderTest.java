@@ -75,7 +75,7 @@ class ReplyDecoderTest {
         assertThat(Wire.text(status.block())).isEqualTo("ab");
         assertThat(error.errorClass()).isEqualTo(ErrorClass.UNKNOWN);
         assertThat(error.errorCode()).isEqualTo("BY_THEN");
-        assertThat(ErrorCode.named("BY_THEN")).isNull();
+
         assertThat(Wire.text(Wire.encode(error))).isEqualTo("ERR GONE BY_THEN a=b : text\r\n");
     }
 

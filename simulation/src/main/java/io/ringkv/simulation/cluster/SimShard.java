@@ -9,6 +9,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.NodeTiming.Housekeeping;
+import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.node.shared.SharedState;
 import io.ringkv.protocol.view.Address;
@@ -102,6 +103,13 @@ final class SimShard {
         isNew = true;
     }
 
+    /** With the rule {@link Rule#DOUBT} disabled, a node trusts a store that may have lost writes. */
+    private StoreHealth reported(StoreHealth found) {
+        return found == StoreHealth.SUSPECT && !settings.rules().isEnabled(Rule.DOUBT)
+                ? StoreHealth.INTACT
+                : found;
+    }
+
     void start(Start start, StoreHealth health) {
         incarnation = start.incarnation;
         SimDisk disk = disks.of(host);
@@ -114,7 +122,7 @@ final class SimShard {
                 start.incarnation,
                 disk.lastRegistered(),
                 disk.markStarted(start.incarnation),
-                disk.healthAtStart(isNew ? StoreHealth.EMPTY : health),
+                reported(disk.healthAtStart(isNew ? StoreHealth.EMPTY : health)),
                 Shards.nodeOf(host.name()),
                 host.port(),
                 0,

@@ -4,12 +4,10 @@ import io.ringkv.model.access.Catalog;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
-import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.DiskEvents;
-import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -38,11 +36,8 @@ public final class NodeCore implements Actor, DiskEvents {
 
     /** Reads the store once, and builds a node that waits for {@link #start}. */
     public static NodeCore create(NodeConfig config, NodePorts ports) {
-        boolean ignoresSuspectStore =
-                !config.rules().isEnabled(Rule.DOUBT) && config.health() == StoreHealth.SUSPECT;
-        NodeConfig effective = ignoresSuspectStore ? config.withHealth(StoreHealth.INTACT) : config;
-        SlotTable slots = SlotTable.load(ports.store(), effective.health());
-        return new NodeCore(new NodeParts(effective, ports, slots));
+        return new NodeCore(
+                new NodeParts(config, ports, SlotTable.load(ports.store(), config.health())));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ringkv.hashing.Shards;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.node.store.StoreErrors;
 import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.DirectoryTrees;
 import io.ringkv.runtime.process.OwnerOnlyFiles;
 
 import java.io.IOException;
@@ -12,11 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The directories of a node's shards. The first shard has the node's data directory itself, and the others have
@@ -103,13 +102,8 @@ public final class ShardDirectories {
 
     /** Deletes what an interrupted {@link #delete} has left. */
     public void finishDeleting() {
-        if (!Files.exists(retired)) {
-            return;
-        }
-        try (Stream<Path> entries = Files.walk(retired)) {
-            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(entry);
-            }
+        try {
+            DirectoryTrees.delete(retired);
         } catch (IOException e) {
             throw StoreErrors.of("delete the directory", retired, e);
         }

@@ -7,6 +7,7 @@ import io.ringkv.node.store.StoreKind;
 import io.ringkv.node.store.SyncMark;
 import io.ringkv.node.store.rocksdb.LogScan;
 import io.ringkv.runtime.process.AtomicFile;
+import io.ringkv.runtime.process.DirectoryTrees;
 import io.ringkv.runtime.process.OwnerOnlyFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The directory store/ inside a data directory. A file in it names the disk generation (data id) that the store belongs
@@ -102,13 +101,8 @@ final class StoreDirectory {
     }
 
     void deleteCopy() {
-        if (!Files.exists(copy)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(copy)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            DirectoryTrees.delete(copy);
         } catch (IOException e) {
             throw StoreErrors.of("delete the incomplete copy", copy, e);
         }

@@ -5,6 +5,7 @@ import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.DaemonThreads;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -26,11 +27,8 @@ final class BackgroundThreads implements Background, AutoCloseable {
 
     private final ServerLoop loop;
     private final int concurrency;
-    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "script");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(work -> DaemonThreads.create("script", work));
 
     BackgroundThreads(ServerLoop loop) {
         this.loop = loop;

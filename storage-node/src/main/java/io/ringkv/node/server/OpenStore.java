@@ -36,11 +36,7 @@ final class OpenStore {
 
     private volatile KeyValueStore store;
 
-    OpenStore(DataDirectory directory, KeyValueStore store) {
-        this(directory, store, new AtomicInteger(1));
-    }
-
-    private OpenStore(DataDirectory directory, KeyValueStore store, AtomicInteger shards) {
+    OpenStore(DataDirectory directory, KeyValueStore store, AtomicInteger shards) {
         this.shards = shards;
         this.directory = directory;
         this.store = store;

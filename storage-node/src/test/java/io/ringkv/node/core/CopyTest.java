@@ -70,7 +70,15 @@ class CopyTest {
                     rows,
                     slot,
                     key,
-                    new ReplicatedRecord(SLOT, 5, previous, replaces, key.bytes(), row, id),
+                    new ReplicatedRecord(
+                            SLOT,
+                            5,
+                            previous,
+                            replaces,
+                            key.bytes(),
+                            row,
+                            id,
+                            ReplicatedRecord.UNKNOWN_LENGTH),
                     true);
         }
 

@@ -161,7 +161,8 @@ class LargeSlotTest {
                 old != null && old.isPut(),
                 key.bytes(),
                 row,
-                id);
+                id,
+                ReplicatedRecord.UNKNOWN_LENGTH);
         source.apply(record);
         return record;
     }

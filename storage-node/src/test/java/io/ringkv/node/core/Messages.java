@@ -66,14 +66,16 @@ public final class Messages {
                 new Version(term, sequence),
                 null,
                 value.getBytes(StandardCharsets.UTF_8));
-        return new ReplicatedRecord(SLOT, term, before, sequence > 1, key, row, null);
+        return new ReplicatedRecord(
+                SLOT, term, before, sequence > 1, key, row, null, ReplicatedRecord.UNKNOWN_LENGTH);
     }
 
     static ReplicatedRecord deletion(long term, long sequence) {
         byte[] key = KEY.getBytes(StandardCharsets.UTF_8);
         Row row = Row.tombstone(SLOT, key, new Version(term, sequence), null);
         Version before = new Version(term, sequence - 1);
-        return new ReplicatedRecord(SLOT, term, before, true, key, row, null);
+        return new ReplicatedRecord(
+                SLOT, term, before, true, key, row, null, ReplicatedRecord.UNKNOWN_LENGTH);
     }
 
     public static Request replicate(long position, ReplicatedRecord... records) {

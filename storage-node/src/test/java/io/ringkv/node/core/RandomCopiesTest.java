@@ -184,7 +184,15 @@ class RandomCopiesTest {
             long next = Math.max(floorMs, SESSIONS_BEGIN_MS) + random.nextInt(3);
             byte[] none = new byte[0];
             Row row = Row.floor(SLOT, none, new Version(term, ++sequence), next);
-            return new ReplicatedRecord(SLOT, term, Version.NONE, false, none, row, null);
+            return new ReplicatedRecord(
+                    SLOT,
+                    term,
+                    Version.NONE,
+                    false,
+                    none,
+                    row,
+                    null,
+                    ReplicatedRecord.UNKNOWN_LENGTH);
         }
 
         private static Key key(int number) {
@@ -218,7 +226,8 @@ class RandomCopiesTest {
                     previous != null && previous.isPut(),
                     key.bytes(),
                     row,
-                    displaced);
+                    displaced,
+                    ReplicatedRecord.UNKNOWN_LENGTH);
         }
 
         private RequestId newId(Replica primary) {

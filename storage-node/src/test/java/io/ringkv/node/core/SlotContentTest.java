@@ -78,13 +78,22 @@ class SlotContentTest {
                 new Version(5, sequence),
                 RequestResult.CONFLICT);
         Row note = Row.note(SLOT, KEY.bytes(), new Version(5, sequence));
-        return new ReplicatedRecord(SLOT, 5, Version.NONE, false, KEY.bytes(), note, id);
+        return new ReplicatedRecord(
+                SLOT,
+                5,
+                Version.NONE,
+                false,
+                KEY.bytes(),
+                note,
+                id,
+                ReplicatedRecord.UNKNOWN_LENGTH);
     }
 
     private static ReplicatedRecord sessionFloorRecord(long sequence, long floorMs) {
         byte[] none = new byte[0];
         Row row = Row.floor(SLOT, none, new Version(5, sequence), floorMs);
-        return new ReplicatedRecord(SLOT, 5, Version.NONE, false, none, row, null);
+        return new ReplicatedRecord(
+                SLOT, 5, Version.NONE, false, none, row, null, ReplicatedRecord.UNKNOWN_LENGTH);
     }
 
     @Test
@@ -123,7 +132,15 @@ class SlotContentTest {
                 rows,
                 slot,
                 key,
-                new ReplicatedRecord(SLOT, 5, previous, replacesLive, key.bytes(), row, null),
+                new ReplicatedRecord(
+                        SLOT,
+                        5,
+                        previous,
+                        replacesLive,
+                        key.bytes(),
+                        row,
+                        null,
+                        ReplicatedRecord.UNKNOWN_LENGTH),
                 true);
     }
 

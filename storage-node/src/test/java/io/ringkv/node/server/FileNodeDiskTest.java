@@ -31,6 +31,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 class FileNodeDiskTest {
     private static final OpenOptions N1 = new OpenOptions("n1", null, false, StoreKind.ROCKSDB);
@@ -47,7 +48,7 @@ class FileNodeDiskTest {
         try (DataDirectory directory = DataDirectory.open(path, N1);
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT)) {
-            OpenStore opened = new OpenStore(directory, store);
+            OpenStore opened = new OpenStore(directory, store, new AtomicInteger(1));
             try (FileNodeDisk disk =
                     new FileNodeDisk(opened, loop, View.none(), view -> {}, failures::add)) {
                 disk.markSuspectAndExit(corruption);
@@ -71,7 +72,7 @@ class FileNodeDiskTest {
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT);
                 FileNodeDisk disk = new FileNodeDisk(
-                        new OpenStore(directory, store),
+                        new OpenStore(directory, store, new AtomicInteger(1)),
                         loop,
                         View.none(),
                         view -> {},
@@ -103,7 +104,7 @@ class FileNodeDiskTest {
                 RocksDbStore store =
                         RocksDbStore.open(path.resolve("store"), RocksDbConfig.DEFAULT);
                 FileNodeDisk disk = new FileNodeDisk(
-                        new OpenStore(directory, store),
+                        new OpenStore(directory, store, new AtomicInteger(1)),
                         loop,
                         View.none(),
                         view -> {},
@@ -133,7 +134,7 @@ class FileNodeDiskTest {
                 RocksDbStore store =
                         RocksDbStore.open(directory.storePath(), RocksDbConfig.DEFAULT);
                 FileNodeDisk disk = new FileNodeDisk(
-                        new OpenStore(directory, store),
+                        new OpenStore(directory, store, new AtomicInteger(1)),
                         loop,
                         View.none(),
                         view -> {},

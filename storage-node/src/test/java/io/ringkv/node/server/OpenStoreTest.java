@@ -98,7 +98,8 @@ class OpenStoreTest {
             StoreBatch batch = store.newBatch();
             batch.put(RowSpace.DATA, 1, new byte[] {1}, new byte[] {2});
             store.write(batch);
-            OpenStore opened = new OpenStore(data, syncFails ? new FailingSync(store) : store);
+            OpenStore opened = new OpenStore(
+                    data, syncFails ? new FailingSync(store) : store, new AtomicInteger(1));
             if (syncFails) {
                 assertThatThrownBy(opened::sync).hasMessage("the disk does not take it");
             } else {

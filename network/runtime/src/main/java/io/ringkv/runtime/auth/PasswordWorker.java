@@ -1,5 +1,7 @@
 package io.ringkv.runtime.auth;
 
+import io.ringkv.runtime.process.DaemonThreads;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,11 +46,12 @@ public final class PasswordWorker implements AutoCloseable {
     public PasswordWorker(Executor loop) {
         this.loop = loop;
         this.thread = new ThreadPoolExecutor(
-                1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread worker = new Thread(work, "passwords");
-                    worker.setDaemon(true);
-                    return worker;
-                });
+                1,
+                1,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                work -> DaemonThreads.create("passwords", work));
         thread.allowCoreThreadTimeOut(true);
     }
 

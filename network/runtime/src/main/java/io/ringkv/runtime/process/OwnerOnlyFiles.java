@@ -76,7 +76,7 @@ public final class OwnerOnlyFiles {
     }
 
     /** Does not query the FileStore, which cannot be found in a chroot. */
-    private static boolean isPosix(Path path) {
+    public static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -7,6 +7,7 @@ import io.ringkv.redis.state.SavePoints;
 import io.ringkv.redis.state.SnapshotSaves;
 import io.ringkv.runtime.process.AtomicFile;
 import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,11 +16,8 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -127,21 +125,9 @@ final class SnapshotSaver {
     }
 
     private void write() throws IOException, InterruptedException {
-        boolean hasPermissions =
-                file.getFileSystem().supportedFileAttributeViews().contains("posix");
-        if (hasPermissions) {
-            Files.createFile(
-                    temporary,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
-        }
-        try (FileChannel channel = FileChannel.open(
-                temporary,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                LinkOption.NOFOLLOW_LINKS)) {
+        try (FileChannel channel = OwnerOnlyFiles.create(temporary)) {
             node.writeSnapshot(Channels.newOutputStream(channel));
-            if (hasPermissions && Files.exists(file)) {
+            if (OwnerOnlyFiles.isPosix(file) && Files.exists(file)) {
                 // A backup job may run as another user.
                 Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
             }

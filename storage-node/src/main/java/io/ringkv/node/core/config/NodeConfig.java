@@ -56,34 +56,6 @@ public record NodeConfig(
         coordinators = List.copyOf(coordinators);
     }
 
-    public NodeConfig withHealth(StoreHealth newHealth) {
-        return new NodeConfig(
-                id,
-                shards,
-                dataId,
-                incarnation,
-                previous,
-                startedSince,
-                newHealth,
-                host,
-                port,
-                clusterPort,
-                sentinelPort,
-                replicaPort,
-                coordinators,
-                zone,
-                weight,
-                clusterId,
-                savedEpoch,
-                secret,
-                durability,
-                leases,
-                timing,
-                bounds,
-                storeLimit,
-                rules);
-    }
-
     /** Returns the id by which clients and operators know this process. */
     public String node() {
         return Shards.nodeOf(id);

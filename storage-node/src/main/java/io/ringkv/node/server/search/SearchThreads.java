@@ -5,6 +5,8 @@ import io.ringkv.model.index.Indexes;
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.node.port.SearchPort;
 import io.ringkv.runtime.ServerLoop;
+import io.ringkv.runtime.process.DaemonThreads;
+import io.ringkv.runtime.process.DirectoryTrees;
 import io.ringkv.runtime.process.OwnerOnlyFiles;
 import io.ringkv.search.document.Stemmers;
 import io.ringkv.search.index.IndexStore;
@@ -20,7 +22,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Phaser;
@@ -53,11 +54,12 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
 
     /** Its threads are never interrupted, because that would close the files that they are reading. */
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS_MAX, THREADS_MAX, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), work -> {
-                Thread thread = new Thread(work, "search");
-                thread.setDaemon(true);
-                return thread;
-            });
+            THREADS_MAX,
+            THREADS_MAX,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            work -> DaemonThreads.create("search", work));
 
     public SearchThreads(ServerLoop loop, Path directory, LongSupplier spareDiskBytes, int shards) {
         this.loop = loop;
@@ -128,13 +130,8 @@ public final class SearchThreads implements SearchPort, AutoCloseable {
     }
 
     private static void deleteTree(Path root) {
-        if (!Files.exists(root)) {
-            return;
-        }
-        try (Stream<Path> entries = Files.walk(root)) {
-            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(entry);
-            }
+        try {
+            DirectoryTrees.delete(root);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,7 @@
 package io.ringkv.node.server.sync;
 
+import io.ringkv.runtime.process.DaemonThreads;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +23,7 @@ final class Newlines {
     private final Thread thread;
 
     Newlines(Client client, Duration interval) {
-        thread = new Thread(() -> send(client, interval), "sync-newlines");
-        thread.setDaemon(true);
+        thread = DaemonThreads.create("sync-newlines", () -> send(client, interval));
         thread.start();
     }
 

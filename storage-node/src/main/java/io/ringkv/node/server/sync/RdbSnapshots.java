@@ -8,6 +8,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.redis.rdb.RdbTarget;
 import io.ringkv.runtime.RawReply;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.NodeAccess;
 import io.ringkv.runtime.process.ToolProcess;
 
@@ -138,8 +139,7 @@ final class RdbSnapshots {
         try (DataOutputStream job = new DataOutputStream(process.getOutputStream());
                 InputStream reply = process.getInputStream()) {
             AtomicReference<String> lastMessage = new AtomicReference<>("");
-            Thread messages = new Thread(() -> log(process, lastMessage), "snapshot-log");
-            messages.setDaemon(true);
+            Thread messages = DaemonThreads.create("snapshot-log", () -> log(process, lastMessage));
             messages.start();
             NodeAccess.of(
                             node.listen(),

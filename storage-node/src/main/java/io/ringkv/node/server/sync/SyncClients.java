@@ -14,6 +14,7 @@ import io.ringkv.runtime.RawReply;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.SnapshotSender;
 import io.ringkv.runtime.auth.PasswordHash;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.process.ListenOptions;
 
@@ -113,9 +114,7 @@ public final class SyncClients implements SnapshotSender {
         if (!places.tryAcquire()) {
             return false;
         }
-        Thread thread = new Thread(() -> serve(handshake, client), "sync");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.create("sync", () -> serve(handshake, client)).start();
         return true;
     }
 

@@ -57,19 +57,6 @@ public record LogConfig(
     /** Reserved for connections and other users of off-heap memory. */
     private static final long OTHER_MEMORY_BYTES = 128L << 20;
 
-    public LogConfig(
-            long segmentBytesMin, long segmentBytesMax, int segmentsMin, long indexBytesMax) {
-        this(
-                segmentBytesMin,
-                segmentBytesMax,
-                segmentsMin,
-                indexBytesMax,
-                new AtomicLong(),
-                new AtomicLong(),
-                0,
-                () -> 1);
-    }
-
     /** Returns this configuration for a store that is synced after nearly every batch. */
     public LogConfig forFrequentSyncs() {
         return new LogConfig(

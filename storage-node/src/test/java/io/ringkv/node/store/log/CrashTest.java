@@ -35,7 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 @Tag("thorough")
 class CrashTest {
-    private static final LogConfig TINY = new LogConfig(2_000, 8_000, 2, 64 << 20);
+    private static final LogConfig TINY = LogConfigs.of(2_000, 8_000, 2, 64 << 20);
     private static final LogConfig ZERO_FILLED = new LogConfig(
             2_000, 8_000, 2, 64 << 20, new AtomicLong(), new AtomicLong(), 4_096, () -> 1);
     private static final int WRITES = 700;

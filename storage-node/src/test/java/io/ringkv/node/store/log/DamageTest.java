@@ -33,8 +33,8 @@ import java.util.List;
 /** A damaged store gives an error that names the file, when it is opened or read; it never loses rows silently. */
 @Tag("thorough")
 class DamageTest {
-    private static final LogConfig ONE_SEGMENT = new LogConfig(1 << 20, 1 << 20, 2, 64 << 20);
-    private static final LogConfig MANY_SEGMENTS = new LogConfig(4 << 10, 4 << 10, 2, 64 << 20);
+    private static final LogConfig ONE_SEGMENT = LogConfigs.of(1 << 20, 1 << 20, 2, 64 << 20);
+    private static final LogConfig MANY_SEGMENTS = LogConfigs.of(4 << 10, 4 << 10, 2, 64 << 20);
     private static final int SYNCED = 60;
     private static final int ALL = 80;
 
@@ -143,7 +143,7 @@ class DamageTest {
         crashWithOneSegment();
         copy(original, damaged);
         truncate(segment(), syncedBytes / 2);
-        LogConfig shared = new LogConfig(1 << 20, 1 << 20, 2, 64 << 20);
+        LogConfig shared = LogConfigs.of(1 << 20, 1 << 20, 2, 64 << 20);
 
         assertThatThrownBy(() -> open(damaged, shared)).isInstanceOf(StoreException.class);
         assertThat(shared.indexBytes()).hasValue(0);

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 @Tag("slow")
 class LogMaintenanceTest {
     private static final int KEYS = 2_000;
-    private static final LogConfig SIZES = new LogConfig(64 << 10, 1 << 20, 2, 64 << 20);
+    private static final LogConfig SIZES = LogConfigs.of(64 << 10, 1 << 20, 2, 64 << 20);
     private static final String ROW = "x".repeat(100);
 
     @TempDir

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 class LogStoreTest extends KeyValueStoreContract {
-    static final LogConfig SMALL = new LogConfig(16 << 10, 1 << 20, 2, 64 << 20);
+    static final LogConfig SMALL = LogConfigs.of(16 << 10, 1 << 20, 2, 64 << 20);
 
     @TempDir
     Path temp;
@@ -58,7 +58,7 @@ class LogStoreTest extends KeyValueStoreContract {
 
     @Test
     void a_snapshot_of_a_nearly_full_store_survives_a_change_of_every_key_and_refuses_no_write() {
-        LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
+        LogConfig config = LogConfigs.of(16 << 10, 1 << 20, 2, 1 << 20);
         try (KeyValueStore small = LogStore.open(temp.resolve("small"), config)) {
             int keys = 0;
             for (; small.bytesLeft() == Long.MAX_VALUE; keys += 100) {
@@ -93,7 +93,7 @@ class LogStoreTest extends KeyValueStoreContract {
 
     @Test
     void a_snapshot_is_aborted_and_returns_its_memory_when_the_index_needs_that() {
-        LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 512 << 10);
+        LogConfig config = LogConfigs.of(16 << 10, 1 << 20, 2, 512 << 10);
         try (KeyValueStore small = LogStore.open(temp.resolve("small"), config);
                 RowSnapshot snapshot = small.snapshot(SlotSet.ALL)) {
             fill(small, 1, 0, 1_000);
@@ -108,7 +108,7 @@ class LogStoreTest extends KeyValueStoreContract {
 
     @Test
     void a_snapshot_of_a_store_far_above_its_index_limit_survives_a_few_changes() {
-        LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 128 << 10);
+        LogConfig config = LogConfigs.of(16 << 10, 1 << 20, 2, 128 << 10);
         try (KeyValueStore small = LogStore.open(temp.resolve("small"), config)) {
             fill(small, 1, 0, 20_000);
             assertThat(config.indexBytes()).hasValueGreaterThan(2 * config.indexBytesMax());
@@ -122,7 +122,7 @@ class LogStoreTest extends KeyValueStoreContract {
 
     @Test
     void a_store_that_is_closed_before_its_snapshot_leaves_the_shared_limit_free() {
-        LogConfig config = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
+        LogConfig config = LogConfigs.of(16 << 10, 1 << 20, 2, 1 << 20);
         KeyValueStore small = LogStore.open(temp.resolve("small"), config);
         RowSnapshot snapshot = small.snapshot(SlotSet.ALL);
         fill(small, 1, 0, 1_000);
@@ -163,7 +163,7 @@ class LogStoreTest extends KeyValueStoreContract {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void a_full_index_accepts_deletes_and_has_space_after_their_purge(int step) {
-        LogConfig smallIndexConfig = new LogConfig(16 << 10, 1 << 20, 2, 1 << 20);
+        LogConfig smallIndexConfig = LogConfigs.of(16 << 10, 1 << 20, 2, 1 << 20);
         int slot = Slots.ofDatabase(1);
         int keys = 0;
         try (KeyValueStore small = LogStore.open(temp.resolve("small"), smallIndexConfig)) {

@@ -20,7 +20,7 @@ class RowReaderTest {
 
     RowReaderTest(@TempDir Path directory) {
         store = LogRecovery.open(
-                directory, files, new LogConfig(1 << 20, 1 << 20, 2, 64 << 20), Runnable::run);
+                directory, files, LogConfigs.of(1 << 20, 1 << 20, 2, 64 << 20), Runnable::run);
         for (int i = 0; i < ROWS; i++) {
             Rows.put(store, 1, "key" + i, VALUE + i);
         }

@@ -28,7 +28,7 @@ import java.util.List;
 
 /** Startup adopts the pages of the saved index, and loads each lazily on first use. */
 class SavedIndexTest {
-    private static final LogConfig SIZES = new LogConfig(64 << 10, 1 << 20, 2, 64 << 20);
+    private static final LogConfig SIZES = LogConfigs.of(64 << 10, 1 << 20, 2, 64 << 20);
     private static final int SLOTS = 40;
     private static final int KEYS = 60;
 

@@ -1,6 +1,7 @@
 package io.ringkv.cli.shell;
 
 import io.ringkv.client.core.Health;
+import io.ringkv.runtime.process.DaemonThreads;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +37,8 @@ public final class HealthPrompt implements AutoCloseable {
     /** @param healthCheck runs on another thread, and returns null if no server responds */
     public HealthPrompt(Supplier<@Nullable Health> healthCheck) {
         this.healthCheck = healthCheck;
-        this.executor = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "health");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.executor =
+                Executors.newSingleThreadExecutor(task -> DaemonThreads.create("health", task));
         refresh();
     }
 

@@ -1,5 +1,7 @@
 package io.ringkv.cli.shell;
 
+import io.ringkv.runtime.process.OwnerOnlyFiles;
+
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.EndOfFileException;
@@ -175,7 +177,7 @@ public final class Shell {
             } else {
                 Files.createFile(history);
             }
-            if (history.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            if (OwnerOnlyFiles.isPosix(history)) {
                 Files.setPosixFilePermissions(
                         history, PosixFilePermissions.fromString("rw-------"));
             }

@@ -56,10 +56,6 @@ final class Gather {
         return round == null ? null : round.error();
     }
 
-    private static boolean isRetryable(Reply reply) {
-        return reply.errorClass() == ErrorClass.RETRY;
-    }
-
     /** Returns null until all primaries have replied in one round. */
     @Nullable
     List<byte[]> parts() {
@@ -75,7 +71,7 @@ final class Gather {
     Reply failure(long now) {
         Reply error = error();
         boolean isFinal = error != null
-                && (!isRetryable(error)
+                && (error.errorClass() != ErrorClass.RETRY
                         || now >= deadline
                         || error.isError(ErrorCode.UNAVAILABLE)
                                 && now - availableAt >= unavailableNanosMax);

@@ -1,5 +1,7 @@
 package io.ringkv.node.store.log.segment;
 
+import io.ringkv.runtime.process.DaemonThreads;
+
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,11 +22,12 @@ public final class SerialIoExecutor {
     /** Returns a single-thread executor whose thread exits soon when it is idle, so it needs no shutdown. */
     public static Executor thread() {
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
-                1, 1, 200, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread created = new Thread(work, "store");
-                    created.setDaemon(true);
-                    return created;
-                });
+                1,
+                1,
+                200,
+                TimeUnit.MILLISECONDS,
+                new LinkedBlockingQueue<>(),
+                work -> DaemonThreads.create("store", work));
         thread.allowCoreThreadTimeOut(true);
         return thread;
     }

@@ -63,8 +63,15 @@ class ChangeScanTest {
 
     private void apply(String name, Row row, Version previous) {
         Key key = new Key(SLOT, name.getBytes(US_ASCII));
-        ReplicatedRecord record =
-                new ReplicatedRecord(SLOT, 5, previous, !previous.isNone(), key.bytes(), row, null);
+        ReplicatedRecord record = new ReplicatedRecord(
+                SLOT,
+                5,
+                previous,
+                !previous.isNone(),
+                key.bytes(),
+                row,
+                null,
+                ReplicatedRecord.UNKNOWN_LENGTH);
         AppliedRecord.apply(rows, slot, key, record, true);
     }
 

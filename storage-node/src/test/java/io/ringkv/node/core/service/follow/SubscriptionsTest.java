@@ -183,7 +183,14 @@ class SubscriptionsTest {
         List<ReplicatedRecord> records = new ArrayList<>(primary.records());
         Row purge = Row.purge(ScriptedNode.SLOT, new byte[0], version(4), version(3));
         records.add(new ReplicatedRecord(
-                ScriptedNode.SLOT, 5, Version.NONE, false, new byte[0], purge, null));
+                ScriptedNode.SLOT,
+                5,
+                Version.NONE,
+                false,
+                new byte[0],
+                purge,
+                null,
+                ReplicatedRecord.UNKNOWN_LENGTH));
         for (int reached = 2; reached <= 4; reached++) {
             primary = ScriptedPrimary.successorWith(records);
             seen = 0;

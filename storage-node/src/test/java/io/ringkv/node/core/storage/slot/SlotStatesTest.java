@@ -183,7 +183,8 @@ class SlotStatesTest {
                             replaced != null && replaced.isPut(),
                             key.bytes(),
                             row,
-                            storedRequestId),
+                            storedRequestId,
+                            ReplicatedRecord.UNKNOWN_LENGTH),
                     true);
         }
     }

@@ -8,6 +8,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.Address;
 import io.ringkv.runtime.MemberClient;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.NodeAccess;
 import io.ringkv.runtime.tls.ServerTls;
 
@@ -36,9 +37,7 @@ final class NodeConnections implements BackupSnapshot.Nodes {
 
     /** Makes this process exit when the node closes its standard input, or dies. */
     static void exitWithNode() {
-        Thread watchdog = new Thread(NodeConnections::exitAtEndOfInput, "watchdog");
-        watchdog.setDaemon(true);
-        watchdog.start();
+        DaemonThreads.create("watchdog", NodeConnections::exitAtEndOfInput).start();
     }
 
     private static void exitAtEndOfInput() {

@@ -4,6 +4,7 @@ import io.ringkv.options.CommandException;
 import io.ringkv.options.ExitCode;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.runtime.process.FileProblem;
+import io.ringkv.runtime.process.OwnerOnlyFiles;
 
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -50,7 +51,7 @@ public final class CopiedKeys implements AutoCloseable {
             Files.createDirectories(file.toAbsolutePath().getParent());
             CopiedKeys keys = new CopiedKeys(file);
             keys.lock();
-            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            if (OwnerOnlyFiles.isPosix(file)) {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             }
             long validBytes = keys.read((key, version) -> {});

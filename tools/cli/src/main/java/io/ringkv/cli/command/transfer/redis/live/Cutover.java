@@ -6,6 +6,7 @@ import io.ringkv.cli.command.output.ProgressLine;
 import io.ringkv.cli.command.transfer.content.Window;
 import io.ringkv.client.KvException;
 import io.ringkv.options.CommandException;
+import io.ringkv.runtime.process.DaemonThreads;
 
 import java.io.IOException;
 import java.util.List;
@@ -77,8 +78,9 @@ public final class Cutover {
         while (replicas.lag() > SMALL_LAG_BYTES && !isEnterPressed()) {
             poll();
         }
-        CompletableFuture<Boolean> isComplete =
-                CompletableFuture.supplyAsync(() -> run(comparison), Cutover::startThread);
+        CompletableFuture<Boolean> isComplete = CompletableFuture.supplyAsync(
+                () -> run(comparison),
+                work -> DaemonThreads.create("comparison", work).start());
         try {
             status = () -> String.format(
                     Locale.ROOT, "%s; compared %,d keys", lag(), comparison.compared());
@@ -110,12 +112,6 @@ public final class Cutover {
             print(gap + "; " + COMPARES_ALL);
         }
         return gap.isEmpty();
-    }
-
-    private static void startThread(Runnable work) {
-        Thread thread = new Thread(work, "comparison");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     /** A failure costs only time at the cutover, so the move goes on. */

@@ -1,6 +1,7 @@
 package io.ringkv.cli.command.transfer.redis.live;
 
 import io.ringkv.cli.command.transfer.redis.source.RedisServer;
+import io.ringkv.runtime.process.DaemonThreads;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +29,9 @@ public final class Replicas implements AutoCloseable {
         for (RedisServer server : servers) {
             Replica replica = factory.apply(server);
             replicas.add(replica);
-            Thread thread = new Thread(replica::run, "replica of " + server.address());
+            Thread thread = DaemonThreads.create("replica of " + server.address(), replica::run);
             thread.setUncaughtExceptionHandler((failed, failure) -> failures.add(failure));
-            thread.setDaemon(true);
+
             thread.start();
         }
     }
