@@ -69,8 +69,10 @@ public final class RingKvClient implements AutoCloseable {
      * @param servers such as {@code 10.0.0.1:5001,10.0.0.2:5001}, as in {@code KV_SERVER}
      */
     public static RingKvClient connect(String servers) {
-        return connect(
-                Arrays.stream(servers.split(",", -1)).map(HostAndPort::parse).toList());
+        return connect(Arrays.stream(servers.split(",", -1))
+                .map(String::strip)
+                .map(HostAndPort::parse)
+                .toList());
     }
 
     /**

@@ -15,6 +15,12 @@ class HostAndPortTest {
         assertThat(HostAndPort.parse(text)).isEqualTo(new HostAndPort("host", 5000));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"::1", "2001:db8::5", "fe80::1%br-0"})
+    void an_ipv6_address_needs_no_brackets(String host) {
+        assertThat(HostAndPort.parse(host + ":5000")).isEqualTo(new HostAndPort(host, 5000));
+    }
+
     @Test
     void an_ipv6_address_is_printed_with_brackets() {
         assertThat(HostAndPort.parse("http://[::1]:5000")).hasToString("[::1]:5000");

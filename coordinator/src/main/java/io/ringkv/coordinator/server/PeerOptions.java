@@ -85,7 +85,7 @@ final class PeerOptions {
 
     private Peer parsePeer(String text, String id, String addressAndPorts) {
         List<String> parts = List.of(addressAndPorts.split("/", -1));
-        Address given = Address.parse(parts.get(0));
+        Address given = Address.parseOption(parts.get(0));
         int logPortIndex = portOffset > 0 ? 2 : 1;
         int port = portOffset > 0 ? port(parts, 1, given.port() + portOffset) : given.port();
         int logPort = port(parts, logPortIndex, Math.min(port, Port.MAX) + Port.LOG_OFFSET);

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public record Address(String host, int port) implements Comparable<Address> {
     /** In replies, an IPv6 literal may lack its brackets. It has at least two colons. */
     private static final Pattern TEXT = Pattern.compile(
-            "(?:[A-Za-z][A-Za-z0-9+.-]*://)?(?:\\[([^\\s/]+)]|([^\\s:/]+|\\p{XDigit}*:\\p{XDigit}*:[\\w:.%]*)):([0-9]{1,5})/?");
+            "(?:[A-Za-z][A-Za-z0-9+.-]*://)?(?:\\[([^\\s/]+)]|([^\\s:/]+|\\p{XDigit}*:\\p{XDigit}*:[\\w:.%-]*)):([0-9]{1,5})/?");
 
     public static final String LOOPBACK = "127.0.0.1";
 
@@ -30,6 +30,16 @@ public record Address(String host, int port) implements Comparable<Address> {
                     "not an address: '" + text + "'; write host:port, the port 1 to 65535");
         }
         return new Address(Objects.requireNonNullElse(parts.group(1), parts.group(2)), port);
+    }
+
+    /** Like {@link #parse}, but requires the brackets, without which the end of an IPv6 literal could be taken for a port. */
+    public static Address parseOption(String text) {
+        Address address = parse(text);
+        if (address.host.contains(":") && !text.contains("[")) {
+            throw new IllegalArgumentException(
+                    "not an address: '" + text + "'; write an IPv6 address as [host]:port");
+        }
+        return address;
     }
 
     /** Parses an address from a server's reply. Returns null if it is absent or malformed. */

@@ -92,7 +92,7 @@ public final class Problems {
 
     public Address address(String option, String text) {
         try {
-            return Address.parse(text);
+            return Address.parseOption(text);
         } catch (IllegalArgumentException e) {
             add(option + ": " + e.getMessage());
             return new Address(Address.LOOPBACK, 1);
