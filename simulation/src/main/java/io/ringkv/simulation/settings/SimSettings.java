@@ -116,7 +116,7 @@ public record SimSettings(
                 new ClusterSettings(
                         3,
                         3,
-                        Durability.OS,
+                        Durability.FSYNC,
                         4096,
                         20 * SECOND,
                         5 * MS,

@@ -3,6 +3,7 @@ package io.ringkv.simulation.scenario;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.actor.Network;
 import io.ringkv.model.settings.CrossSlot;
+import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Formats;
@@ -68,6 +69,11 @@ public final class Script {
     public static SimSettings withSlots(Rules rules, int slots) {
         SimSettings quiet = SimSettings.quiet(7, rules);
         return quiet.cluster(quiet.cluster().withSlots(slots));
+    }
+
+    /** Acknowledges writes before they are synced, for scenarios in which a power cut must lose some. */
+    public static SimSettings unsynced(SimSettings settings) {
+        return settings.cluster(settings.cluster().withDurability(Durability.OS));
     }
 
     /** Returns the number of slots in the cluster, those of the databases included. */

@@ -3,7 +3,6 @@ package io.ringkv.simulation.scenario.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.model.request.CopyStep;
-import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.ErrorCode;
@@ -13,7 +12,6 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.client.SimLiveCopy;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.scenario.Script;
-import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.Tag;
@@ -219,44 +217,47 @@ class LiveCopyScenarioTest extends Scenario {
     }
 
     @Test
-    void with_synced_writes_a_copy_continues_after_moves_that_it_has_missed() {
-        SimSettings quiet = Script.fewSlots(Rules.ALL);
-        Script synced = new Script(quiet.cluster(quiet.cluster().withDurability(Durability.FSYNC)));
-        SimHost node = synced.replicasOf(KEY).get(0);
-        SimLiveCopy copy = synced.liveCopy(node);
-        synced.waitFor("the snapshot", () -> copy.snapshots() == 1);
+    void a_copy_continues_after_moves_that_it_has_missed() {
+        SimLiveCopy copy = script.liveCopy(primary);
+        script.waitFor("the snapshot", () -> copy.snapshots() == 1);
         copy.pause(true);
-        synced.seconds(2);
+        script.seconds(2);
 
-        synced.colocate();
-        synced.keys("key", 20).forEach(key -> synced.put(node, key, "moved"));
+        script.colocate();
+        script.keys("key", 20).forEach(key -> script.put(primary, key, "moved"));
         copy.pause(false);
 
         copy.compare();
-        synced.waitFor("the copy to equal the cluster", copy::matchesCluster);
+        script.waitFor("the copy to equal the cluster", copy::matchesCluster);
         assertThat(copy.snapshots()).isOne();
     }
 
     /** The term in between may have begun without writes that the copy has, and no node knows where it began. */
     @Test
-    void a_copy_that_has_missed_a_whole_term_loads_a_new_snapshot() {
-        ask(put("first"));
-        SimLiveCopy copy = follow();
+    void without_syncs_a_copy_that_has_missed_a_whole_term_loads_a_new_snapshot() {
+        Script unsynced = new Script(Script.unsynced(Script.fewSlots(Rules.ALL)));
+        SimHost first = unsynced.primaryOf(KEY);
+        SimHost other = unsynced.replicasOf(KEY).get(2);
+        unsynced.put(first, KEY, "first");
+        SimLiveCopy copy = unsynced.liveCopy(other);
+        copy.compare();
+        unsynced.waitFor("the snapshot", copy::matchesCluster);
         copy.pause(true);
-        script.seconds(2);
+        unsynced.seconds(2);
 
-        script.cluster().kill(primary);
-        script.waitFor("another primary", () -> script.primaryOf(KEY) != primary);
-        assertThat(script.redis(relay, "SET " + KEY + " second")).isEqualTo("OK");
-        script.cluster().startNode(primary, StoreHealth.INTACT);
-        script.waitFor(
+        unsynced.cluster().kill(first);
+        unsynced.waitFor("another primary", () -> unsynced.primaryOf(KEY) != first);
+        assertThat(unsynced.redis(other, "SET " + KEY + " second")).isEqualTo("OK");
+        unsynced.cluster().startNode(first, StoreHealth.INTACT);
+        unsynced.waitFor(
                 "the first primary",
-                () -> script.primaryOf(KEY) == primary && script.serves(primary));
+                () -> unsynced.primaryOf(KEY) == first && unsynced.serves(first));
         copy.pause(false);
 
         copy.compare();
-        script.waitFor("the copy to equal the cluster", copy::matchesCluster);
+        unsynced.waitFor("the copy to equal the cluster", copy::matchesCluster);
         assertThat(copy.snapshots()).isEqualTo(2);
+        assertThat(unsynced.broken()).isEmpty();
     }
 
     @Test

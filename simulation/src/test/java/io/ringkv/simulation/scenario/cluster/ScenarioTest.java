@@ -132,12 +132,10 @@ class ScenarioTest extends Scenario {
                 "the new incarnation to be admitted",
                 () -> script.memberOf(node).incarnation() != before);
         script.waitFor(
-                "the store to be no longer suspect",
-                () -> !script.memberOf(node).suspect());
-        script.waitFor(
-                "it to be in sync", () -> script.cluster().replicas().firstOutOfSyncSlot() < 0);
+                "a write on all replicas",
+                () -> "3/3"
+                        .equals(ask(put("second").option(Option.LEVEL, "all")).field("acks")));
         assertThat(script.now() - cut).as("before the old connections broke").isLessThan(10);
-        assertThat(ask(put("second").option(Option.LEVEL, "all")).field("acks")).isEqualTo("3/3");
 
         script.waitFor(
                 "its primary roles to return", () -> script.isPrimaryOfAllPreferredSlots(node));

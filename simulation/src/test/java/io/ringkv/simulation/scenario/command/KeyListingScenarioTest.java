@@ -117,7 +117,8 @@ class KeyListingScenarioTest extends Scenario {
         script.keys("brief", 20).forEach(key -> client.send("SET " + key + " 1 PX 300"));
         // The script's own slot is locked while it lists the keys.
         client.send("SET {" + KEY + "}brief 1 PX 300");
-        script.seconds(0.32);
+        script.waitFor("the writes", () -> client.received().size() > 20);
+        script.seconds(0.3);
         client.received().clear();
         client.send("EVAL return(redis.call('keys','*')) 1 " + KEY);
         script.seconds(0.9);

@@ -38,7 +38,7 @@ class FlushScenarioTest {
     private static final String FILL = "for i = 1, " + KEYS
             + " do redis.call('set', KEYS[1] .. i, i) end for i = 1, 100 do redis.call('rpush', KEYS[1], i) end return 1";
 
-    private final Script script = new Script(Rules.ALL);
+    private final Script script = new Script(Script.unsynced(Script.fewSlots(Rules.ALL)));
     private final SimCluster cluster = script.cluster();
     private final String tag = "{" + script.keyOf(cluster.nodes().get(0)) + "}";
 

@@ -33,7 +33,7 @@ class LastCopyScenarioTest {
 
     @Test
     void the_only_remaining_replica_syncs_before_the_others_drop_their_rows() {
-        Script script = new Script(Script.fewSlots(Rules.ALL));
+        Script script = new Script(Script.unsynced(Script.fewSlots(Rules.ALL)));
         List<SimHost> replicas = script.replicasOf(KEY);
         SimHost remaining = replicas.get(0);
         script.cluster().disks().of(remaining).delaySyncs(4_000_000_000L);

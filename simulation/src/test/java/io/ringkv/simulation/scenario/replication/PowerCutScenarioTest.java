@@ -28,6 +28,10 @@ import java.util.stream.IntStream;
  */
 @Tag("thorough")
 class PowerCutScenarioTest extends Scenario {
+    PowerCutScenarioTest() {
+        super(Script.unsynced(Script.fewSlots(Rules.ALL)));
+    }
+
     private boolean acceptsWrite(String key) {
         return script.put(replicas.get(0), key, "after").status() == Status.OK;
     }
@@ -74,7 +78,7 @@ class PowerCutScenarioTest extends Scenario {
     /** The previous replicas had synced the data long ago, but are no longer consulted. */
     @Test
     void moved_data_survives_a_power_cut_of_all_its_new_replicas() {
-        SimSettings quiet = SimSettings.quiet(7, Rules.ALL);
+        SimSettings quiet = Script.unsynced(SimSettings.quiet(7, Rules.ALL));
         Script moved =
                 new Script(quiet.cluster(quiet.cluster().withSlots(ClusterSettings.SLOTS_MIN)));
         SimCluster cluster = moved.cluster();
@@ -130,7 +134,7 @@ class PowerCutScenarioTest extends Scenario {
      */
     @Test
     void a_suspect_store_counts_in_each_slot_in_which_it_is_in_sync_again() {
-        SimSettings quiet = SimSettings.quiet(7, Rules.ALL);
+        SimSettings quiet = Script.unsynced(SimSettings.quiet(7, Rules.ALL));
         Script four =
                 new Script(quiet.cluster(quiet.cluster().withSlots(ClusterSettings.SLOTS_MIN)));
         SimCluster cluster = four.cluster();

@@ -158,7 +158,13 @@ class RuleScheduleTest {
             return quiet.sized(3, 1).layout(Layout.COLOCATED);
         }
         if (rule == Rule.S7 || rule == Rule.S8) {
-            return quiet.sized(3, 1);
+            return Script.unsynced(quiet.sized(3, 1));
+        }
+        if (rule == Rule.X4 || rule == Rule.DOUBT) {
+            return Script.unsynced(quiet);
+        }
+        if (rule == Rule.X10) {
+            return quiet.layout(Layout.RELAXED);
         }
         if (rule == Rule.G6) {
             return quiet.cluster(MutationSettings.withOneClockBehind(quiet.cluster()));

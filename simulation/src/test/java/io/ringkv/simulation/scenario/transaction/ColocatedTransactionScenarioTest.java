@@ -42,7 +42,7 @@ class ColocatedTransactionScenarioTest {
     private static final long SYNC_NANOS = 100_000_000;
 
     private final Script script =
-            new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
+            new Script(Script.unsynced(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN)));
     private final SimCluster cluster = script.cluster();
     private final TransactionSchedules schedules = new TransactionSchedules(script);
     private final SimHost manager = schedules.manager;
@@ -250,7 +250,8 @@ class ColocatedTransactionScenarioTest {
     @Test
     @Tag("slow")
     void keys_are_evicted_from_a_slot_that_transactions_keep_busy() {
-        SimSettings settings = Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN);
+        SimSettings settings =
+                Script.unsynced(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
         Script limited = new Script(settings.cluster(
                 settings.cluster().withStoreLimit(new StoreLimit(500_000, Eviction.VOLATILE_LRU))));
         limited.colocate();

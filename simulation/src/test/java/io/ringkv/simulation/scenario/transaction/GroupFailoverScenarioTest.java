@@ -40,7 +40,8 @@ class GroupFailoverScenarioTest {
             EnumSet.of(Verb.SYNC_SLOT, Verb.SYNC_GROUP, Verb.FETCH_SLOT);
 
     private final Script script =
-            new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN).sized(4, 3));
+            new Script(Script.unsynced(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN))
+                    .sized(4, 3));
     private final SimCluster cluster = script.cluster();
     private final List<String> keys = script.keys("key", 12);
     private final List<SimHost> replicas;

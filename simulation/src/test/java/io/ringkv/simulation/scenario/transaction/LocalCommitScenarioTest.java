@@ -38,7 +38,8 @@ class LocalCommitScenarioTest {
         final List<String> keys;
 
         Accounts(int replicas) {
-            SimSettings quiet = Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN);
+            SimSettings quiet =
+                    Script.unsynced(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
             script = new Script(quiet.cluster(quiet.cluster().sized(replicas, replicas)));
             cluster = script.cluster();
             manager = cluster.member(

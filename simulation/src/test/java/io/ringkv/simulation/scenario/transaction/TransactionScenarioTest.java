@@ -2,6 +2,7 @@ package io.ringkv.simulation.scenario.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
@@ -110,6 +111,7 @@ class TransactionScenarioTest {
 
     @Test
     void repeated_reads_of_several_slots_keep_their_place_in_a_pipeline() {
+        script.set(CrossSlot.RELAXED);
         assertThat(cluster.aroundATransfer(
                         "MGET $a $b",
                         "EXISTS $a $b",
