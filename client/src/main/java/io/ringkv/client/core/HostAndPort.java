@@ -2,6 +2,8 @@ package io.ringkv.client.core;
 
 import io.ringkv.protocol.view.Address;
 
+import org.jspecify.annotations.Nullable;
+
 /** A server's address, as programs pass it to the client. Its text is {@code host:port}, with an IPv6 host in brackets. */
 public record HostAndPort(String host, int port) implements Comparable<HostAndPort> {
     /** Throws IllegalArgumentException if the host is empty, or the port is not from 1 to 65535. */
@@ -17,6 +19,11 @@ public record HostAndPort(String host, int port) implements Comparable<HostAndPo
     public static HostAndPort parse(String text) {
         Address address = Address.parse(text);
         return new HostAndPort(address.host(), address.port());
+    }
+
+    /** Like {@link #parse}, but returns null if the text is absent or malformed. */
+    public static @Nullable HostAndPort orNull(@Nullable String text) {
+        return text == null || Address.orNull(text) == null ? null : parse(text);
     }
 
     @Override
