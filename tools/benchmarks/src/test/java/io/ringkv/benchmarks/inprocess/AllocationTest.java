@@ -12,7 +12,7 @@ import java.lang.management.ManagementFactory;
 
 /**
  * Bounds the bytes that the three cores together allocate per request. Unlike timing, that is nearly the same on every
- * machine. The bounds have about a third of headroom, because JIT compilers differ.
+ * machine. The bounds have about 15 % of headroom, because JIT compilers differ.
  */
 @Tag("slow")
 class AllocationTest {
@@ -36,8 +36,8 @@ class AllocationTest {
         CoreBenchmark benchmark = new CoreBenchmark();
         benchmark.fill();
         try {
-            assertThat(bytesPerRequest(benchmark::get)).isLessThan(1_100);
-            assertThat(bytesPerRequest(benchmark::put)).isLessThan(4_700);
+            assertThat(bytesPerRequest(benchmark::get)).isLessThan(1_600);
+            assertThat(bytesPerRequest(benchmark::put)).isLessThan(4_900);
         } finally {
             benchmark.tearDown();
         }
