@@ -195,6 +195,10 @@ public final class SimCoordinators {
     }
 
     public void kill(SimHost coordinator) {
+        // The nodes may get a view whose turn never ends.
+        if (coordinator.actor() instanceof CoordinatorCore core) {
+            checkView(coordinator.name(), core.view());
+        }
         network.died(coordinator, false);
         coordinator.kill();
     }

@@ -7,7 +7,9 @@ import io.ringkv.coordinator.core.metadata.Colocation;
 import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.model.actor.Network;
 import io.ringkv.model.cluster.SlotTerms;
+import io.ringkv.model.request.Hello;
 import io.ringkv.model.settings.CrossSlot;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -96,10 +98,8 @@ final class ScriptedNodes implements Network {
         core.accepted(now, node);
         request(
                 node,
-                Request.builder(Verb.HELLO)
-                        .option(Option.ROLE, "node")
-                        .option(Option.NODE, "n" + node)
-                        .argument("1"));
+                Hello.ofNode(new Hello.Sender("n" + node, (1L << 61) + node, null), "")
+                        .toBuilder());
         request(
                 node,
                 Request.builder(Verb.REGISTER_NODE)
@@ -120,6 +120,7 @@ final class ScriptedNodes implements Network {
                 .option(Option.INCARNATION, (1L << 61) + node)
                 .option(Option.EPOCH, view().epoch())
                 .option(Option.WRITES, 1_000_000)
+                .option(Option.FORMAT, Formats.CURRENT)
                 .option(Option.STORE, "whole");
     }
 

@@ -449,6 +449,13 @@ public final class SimNetwork {
         }
 
         @Override
+        public void recordForwarded(
+                long connection, long arrivedAt, Supplier<Request> request, Reply reply) {
+            // A server builds the request only if it was slow, so a failure would be rare.
+            Request unused = request.get();
+        }
+
+        @Override
         public void enforceCatalog(Catalog changed) {
             catalog.put(host.name(), changed);
             if (changed.version() > 0) {

@@ -3,6 +3,8 @@ package io.ringkv.simulation.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.client.core.ClientCore;
+import io.ringkv.client.core.Health;
+import io.ringkv.client.core.HostAndPort;
 import io.ringkv.coordinator.core.CoordinatorCore;
 import io.ringkv.node.core.NodeCore;
 import io.ringkv.node.core.config.Rules;
@@ -54,6 +56,8 @@ class SeedCoverageTest {
         assertThat(unreached).as("all cores").hasSizeGreaterThan(200);
         // Only the data of earlier releases needs these, and the tests of the releases open that.
         unreached.removeIf(name -> name.contains(".legacy."));
+        // These are values for programs and for kv, which no core uses.
+        unreached.removeAll(List.of(HostAndPort.class.getName(), Health.class.getName()));
         unreached.removeAll(loadedClasses());
         for (long seed = 1; seed <= SEEDS_MAX && !unreached.isEmpty(); seed++) {
             SimSettings settings = SimSettings.draw(seed, SeedsTest.SECONDS, Rules.ALL);

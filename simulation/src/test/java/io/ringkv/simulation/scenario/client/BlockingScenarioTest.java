@@ -6,6 +6,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
+import io.ringkv.model.settings.CrossSlot;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.world.SimHost;
@@ -48,6 +49,30 @@ class BlockingScenarioTest extends Scenario {
         for (int i = 0; i < waiters.size(); i++) {
             assertThat(waiters.get(i).received()).containsExactly("[" + KEY + ", " + i + "]");
         }
+    }
+
+    @Test
+    void waits_for_several_slots_take_each_element_in_order_while_transactions_push() {
+        script.set(CrossSlot.RELAXED);
+        String empty = script.keyOf(replicas.get(1));
+        String counter = script.keyOf(replicas.get(2));
+        RedisClient producer = script.redis(replicas.get(0));
+        RedisClient consumer = script.redis(replicas.get(2));
+        for (int i = 0; i < 100; i++) {
+            producer.send(
+                    "EVAL",
+                    "return redis.call('LPUSH', KEYS[1], redis.call('INCR', KEYS[2]))",
+                    "2",
+                    KEY,
+                    counter);
+            consumer.send("BRPOP " + empty + " " + KEY + " 0");
+            script.seconds(0.003);
+        }
+        script.waitFor("all elements", () -> consumer.received().size() == 100);
+        assertThat(consumer.received())
+                .isEqualTo(IntStream.rangeClosed(1, 100)
+                        .mapToObj(i -> "[" + KEY + ", " + i + "]")
+                        .toList());
     }
 
     @Test
