@@ -46,7 +46,12 @@ final class BothRoles implements ServerCommand.Running {
         RedisStart redisStart = redis == null
                 ? null
                 : RedisStart.prepare(
-                        redis, settings.dataDir(), settings.node(), coordinator::loop, gate);
+                        redis,
+                        settings.dataDir(),
+                        settings.node(),
+                        coordinator::loop,
+                        gate,
+                        settings.coordinator().rebuild());
         NodeProcess node = NodeProcess.start(settings.node(), memory, gate, onFailure);
         if (redisStart != null) {
             redisStart.finish(node, onFailure);

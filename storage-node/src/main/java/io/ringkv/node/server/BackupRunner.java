@@ -7,6 +7,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.view.View;
 import io.ringkv.runtime.ServerLoop;
 import io.ringkv.runtime.process.BackupJob;
+import io.ringkv.runtime.process.DaemonThreads;
 import io.ringkv.runtime.process.FileProblem;
 import io.ringkv.runtime.process.ListenOptions;
 import io.ringkv.runtime.process.NodeAccess;
@@ -43,7 +44,7 @@ final class BackupRunner implements AutoCloseable {
     private final String node;
     private final ServerLoop loop;
     private final Supplier<View> view;
-    private final Thread thread = new Thread(this::run, "backups");
+    private final Thread thread = DaemonThreads.create("backups", this::run);
     private volatile @Nullable BackupProcess process;
     private Duration backoff = Duration.ZERO;
     private long attemptEndedAt = System.nanoTime();
@@ -59,7 +60,6 @@ final class BackupRunner implements AutoCloseable {
     }
 
     void start() {
-        thread.setDaemon(true);
         thread.start();
     }
 

@@ -20,7 +20,14 @@ public final class ServerDirectory {
             "coordinator.properties",
             Set.of("lock", "log", "quarantine", "format-6", "format-6.new"));
     private static final Role BOTH = new Role(
-            "server", "coordinator", Set.of("coordinator", "node", "secret", "secret.new"));
+            "server",
+            "coordinator",
+            Set.of(
+                    "node",
+                    "secret",
+                    "secret.new",
+                    "redis-conf.properties",
+                    "redis-files.properties"));
     /** Entries that the file system itself creates in the root of a volume. */
     private static final Set<String> FILE_SYSTEM_ENTRIES = Set.of("lost+found");
 

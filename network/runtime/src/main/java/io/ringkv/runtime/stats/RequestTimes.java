@@ -110,12 +110,12 @@ public final class RequestTimes {
                 activity.hotKeys().sample(now, request);
                 activity.prefixes().sample(now, request, reply);
             }
+
+            if (!fromServer && activity.server().latency().isSpike(took / 1_000_000)) {
+                activity.server().latency().add(System.currentTimeMillis(), took / 1_000_000);
+            }
         }
-        if (!fromServer
-                && request.verb().isData()
-                && activity.server().latency().isSpike(took / 1_000_000)) {
-            activity.server().latency().add(System.currentTimeMillis(), took / 1_000_000);
-        }
+
         if (isOwn && log.isSlow(took)) {
             log(request, took, SlowRequest.statusOf(reply));
         }

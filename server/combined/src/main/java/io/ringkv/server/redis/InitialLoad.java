@@ -69,8 +69,8 @@ final class InitialLoad implements AutoCloseable {
         isNewNode = !ServerDirectory.hasServerFiles(settings.listen().dataDir());
     }
 
-    /** Call it before the node starts. */
-    void findFile() throws IOException, InterruptedException {
+    /** Call it before the node starts. A coordinator that rebuilds its metadata waits for the node, and accepts no change until then. */
+    void findFile(boolean isRebuilding) throws IOException, InterruptedException {
         Path file = known.toLoad();
         Path log = files.log();
         if (file == null && log != null && !known.has(log)) {
@@ -90,7 +90,7 @@ final class InitialLoad implements AutoCloseable {
         }
         // No client may write to a new cluster first. But the cluster of an older node would
         // wait for that node to confirm the change.
-        if (isNewNode) {
+        if (isNewNode && !isRebuilding) {
             announce();
         }
     }

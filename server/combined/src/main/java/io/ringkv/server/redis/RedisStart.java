@@ -63,11 +63,12 @@ public final class RedisStart implements AutoCloseable {
             Path dataDir,
             NodeSettings node,
             Supplier<ServerLoop> coordinator,
-            CatalogGate gate)
+            CatalogGate gate,
+            boolean isRebuilding)
             throws InterruptedException, IOException {
         config.notes().stream().distinct().forEach(LOG::info);
         RedisStart start = new RedisStart(config, dataDir, node, coordinator, gate);
-        start.load.findFile();
+        start.load.findFile(isRebuilding);
         return start;
     }
 

@@ -529,6 +529,35 @@ class ReplacingRedisTest {
     }
 
     @Test
+    @Tag("full")
+    void aRebuildAdmitsAServerThatHasLostItsDirectoryButNotTheSnapshot() throws IOException {
+        writeSnapshot("SET k loaded");
+        configure("requirepass p", "save \"\"");
+        List<Integer> ports = List.of(Tool.freePort(), Tool.freePort(), Tool.freePort());
+        String peers = peers(ports);
+        for (int i = 0; i < 3; i++) {
+            server(
+                            "s" + i,
+                            ports.get(i),
+                            List.of("redis.conf", peers, "--redis-port=0", "--data-dir=d" + i))
+                    .start();
+        }
+        ports.forEach(
+                port -> assertThat(firstReply(port, "AUTH p", "SET k written")).isEqualTo(OK));
+        servers.forEach(RealServer::kill9);
+        for (String lost : List.of("d0", "d1/coordinator", "d2/coordinator")) {
+            Tool.delete(dir.resolve(lost));
+        }
+
+        servers.forEach(server -> server.start("--rebuild"));
+
+        Await.until(
+                "the rebuilt cluster serves its own data",
+                Tool.TIMEOUT,
+                () -> call(ports.get(0), "AUTH p", "GET k").contains("written"));
+    }
+
+    @Test
     void theLauncherOfTheImageAppliesExtraFlagsAndHidesPasswords() throws IOException {
         int port = Tool.freePort();
         RealServer server = new RealServer(

@@ -158,7 +158,7 @@ final class CombinedAttempts {
             forget();
             handlers = new ArrayList<>(parts.length);
             for (int i = 0; i < parts.length; i++) {
-                Operation operation = write.operationOf(parts[i], null).with(states[i]);
+                Operation operation = write.operationOf(parts[i], null).withRetryState(states[i]);
 
                 handlers.add(forwarder.adopt(operation, terms[i], primary));
             }

@@ -155,7 +155,7 @@ final class Forwards {
     void retryLater(Forward failed, Operation next) {
         isClosed = true;
         failed.pipeline.hasRetries = true;
-        failed.operation = next.with(failed.state);
+        failed.operation = next.withRetryState(failed.state);
         queue.markFailed(failed);
         leave(failed.pipeline);
     }

@@ -395,7 +395,7 @@ final class OrderedRequests {
         }
         // Under its old number, the request's successor could take a stale reply for its execution.
         state.finish();
-        Operation fresh = returned.withoutRetryState();
+        Operation fresh = returned.withRetryState(null);
         return isFirst ? outsideGroup(fresh, scopeOf(fresh)) : fresh;
     }
 

@@ -94,22 +94,7 @@ public record Operation(
                 other);
     }
 
-    public Operation withoutRetryState() {
-        return new Operation(
-                connection,
-                sequence,
-                request,
-                slot,
-                key,
-                arrivedAt,
-                deadline,
-                null,
-                null,
-                null,
-                onReply);
-    }
-
-    public Operation with(RetryState state) {
+    public Operation withRetryState(@Nullable RetryState state) {
         return new Operation(
                 connection,
                 sequence,
