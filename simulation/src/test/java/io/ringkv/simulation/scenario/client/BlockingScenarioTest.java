@@ -219,4 +219,34 @@ class BlockingScenarioTest extends Scenario {
         script.seconds(1);
         assertThat(consumer.received()).containsExactly("[" + KEY + ", job]");
     }
+
+    @Test
+    void with_relaxed_a_pop_takes_an_old_element_although_transactions_push_behind_it() {
+        script.set(CrossSlot.RELAXED);
+        int jobs = 10;
+        List<SimHost> nodes = script.cluster().nodes();
+        SimHost workerNode = nodes.get(0);
+        String urgent = script.keyOf(workerNode);
+        String queue = script.keyOf(nodes.get(1));
+        String pushes = script.keyOf(nodes.get(2));
+        RedisClient producer = script.redis(nodes.get(2));
+        for (int i = 0; i < jobs; i++) {
+            producer.send("RPUSH " + queue + " old" + i);
+        }
+        long forwardedBefore = script.stat(workerNode, "forwarded");
+
+        for (int i = 0; i < jobs; i++) {
+            producer.send("MULTI")
+                    .send("RPUSH " + queue + " new")
+                    .send("INCR " + pushes)
+                    .send("EXEC");
+            script.seconds(0.1);
+
+            assertThat(script.redis(workerNode, "BLPOP " + urgent + " " + queue + " 0"))
+                    .isEqualTo("[" + queue + ", old" + i + "]");
+        }
+
+        // A conflict would make each pop repeat its round.
+        assertThat(script.stat(workerNode, "forwarded") - forwardedBefore).isLessThan(jobs * 3 / 2);
+    }
 }
