@@ -220,6 +220,8 @@ class BlockingScenarioTest extends Scenario {
         assertThat(consumer.received()).containsExactly("[" + KEY + ", job]");
     }
 
+    /** {@code SeedCoverageTest} counts only the scenarios that have its tag. */
+    @Tag("slow")
     @Test
     void with_relaxed_a_pop_takes_an_old_element_although_transactions_push_behind_it() {
         script.set(CrossSlot.RELAXED);
