@@ -17,6 +17,11 @@ public final class DefaultTimeout {
                 + (copiesValues(request) ? TIMEOUTS_PER_COPY : 1);
     }
 
+    /** Like {@link #factorFor(Request)}, for a command that is small enough for a {@link Run}. */
+    public static long factorFor(Invocation command) {
+        return copiesValues(command) ? TIMEOUTS_PER_COPY : 1;
+    }
+
     private static long wordCount(Request request) {
         Invocation command = request.invocation();
         long count = command == null ? 0 : command.words().size();
@@ -35,6 +40,10 @@ public final class DefaultTimeout {
                     || !request.parts().isEmpty()
                             && request.parts().stream().anyMatch(DefaultTimeout::copiesValues);
         }
+        return copiesValues(command);
+    }
+
+    private static boolean copiesValues(Invocation command) {
         return switch (command.name()) {
             case "copy", "move", "rename", "renamenx", "sort", "bitop" -> true;
             default -> command.name().endsWith("store");

@@ -221,6 +221,7 @@ public final class Request implements Inbound {
     }
 
     /** Returns the size of the value, or the total size of all values of a batch. */
+    @Override
     public long valueBytes() {
         long bytes = invocation != null ? invocation.size() : value == null ? 0 : value.length;
         bytes += parsed == null ? 0 : parsed.size();

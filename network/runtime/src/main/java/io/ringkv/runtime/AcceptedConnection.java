@@ -11,6 +11,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.redis.Sequencer;
@@ -98,6 +99,7 @@ final class AcceptedConnection extends PausableConnection {
                     client.useBuffers(
                             () -> received().readableBytes(), () -> responder().unsentBytes());
                     client.observeWith(times.commands());
+                    client.useRuns(() -> responder().pipeline().runCommandsMax());
                     return client;
                 },
                 admission.login(),
@@ -273,7 +275,7 @@ final class AcceptedConnection extends PausableConnection {
                 && bytes.capacity() <= READ_BYTES_MAX;
         return negotiator.codec().heldBytes()
                 + sequencer.heldBytes()
-                + (held instanceof Request request ? request.valueBytes() : 0)
+                + (held == null ? 0 : held.valueBytes())
                 + (bytes.isReadable() && !onlyDeferred ? bytes.capacity() : 0);
     }
 
@@ -308,7 +310,9 @@ final class AcceptedConnection extends PausableConnection {
             if (slice.isExhausted(isServer)) {
                 yieldLoop();
             }
-            if (found instanceof Request request
+            if (found instanceof Run run && sequencer.tryAdmit(run, pipeline.keepsOrder())) {
+                serve(now, actor, run);
+            } else if (found instanceof Request request
                     && sequencer.tryAdmit(
                             actor,
                             request,
@@ -386,6 +390,13 @@ final class AcceptedConnection extends PausableConnection {
     private boolean hasWaitingRedisCommand() {
         return negotiator.isResp()
                 && (sequencer.hasWaitingRequest() || negotiator.codec().hasWaitingCommand());
+    }
+
+    private void serve(long now, Actor actor, Run run) {
+        long sequence = pipeline.arrived(run);
+        turns().slice().countBytes(run, pipeline.expectedReplyBytes());
+        responder.started(sequence, now, run);
+        actor.run(now, id(), sequence, run);
     }
 
     private void serve(long now, Actor actor, Request request) {

@@ -2,6 +2,7 @@ package io.ringkv.runtime;
 
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
 
@@ -34,6 +35,9 @@ final class ClientPause {
     boolean holds(Inbound found, boolean isRedisClient) {
         if (!isActive) {
             return false;
+        }
+        if (found instanceof Run run) {
+            return holdsReads || run.writes();
         }
         if (!(found instanceof Request request)) {
             return holdsReads && isRedisClient;

@@ -5,9 +5,11 @@ import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
@@ -157,6 +159,30 @@ final class OutputBudget {
                         : WRITE_REPLY_DROPPED;
             }
             return fits(size) ? reply : memory.refuse();
+        }
+
+        /** Like {@link #replyOrError}, for a run. The commands of a split one keep their replies as far as those fit. */
+        Reply replyOrErrors(Run run, Reply reply) {
+            if (fits(reply.blockBytes())) {
+                return reply;
+            }
+            if (reply.items().isEmpty()) {
+                int decisive = 0;
+                while (run.writes() && !run.command(decisive).writes()) {
+                    decisive++;
+                }
+                return replyOrError(Request.call(run.command(decisive)), reply);
+            }
+            List<Item> kept = new ArrayList<>(run.size());
+            long keptBytes = 0;
+            for (int i = 0; i < run.size(); i++) {
+                Reply own = replyOrError(Request.call(run.command(i)), run.replyTo(i, reply));
+                kept.add(new Item(own.line()));
+                keptBytes += own.blockBytes();
+                grew(own.blockBytes());
+            }
+            grew(-keptBytes);
+            return reply.withItems(kept);
         }
 
         /** The replies that show what fills the budget must not depend on it. A socket buffer takes them at once. */

@@ -10,6 +10,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.codec.ClientCodec;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.message.Message;
@@ -173,8 +174,10 @@ final class ProtocolNegotiator {
         int unread = bytes.readableBytes();
         Inbound found = decode(bytes);
         countTraffic(unread - bytes.readableBytes(), 0);
-        if (found != null && isCounted && codec.isBetweenCommands()) {
-            counts.command();
+        if (found instanceof Run run) {
+            counts.addCommands(run.size());
+        } else if (found != null && isCounted && codec.isBetweenCommands()) {
+            counts.addCommands(1);
         }
         return found;
     }

@@ -3,11 +3,13 @@ package io.ringkv.runtime;
 import io.netty.channel.Channel;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.command.Args;
@@ -19,6 +21,7 @@ import io.ringkv.transport.ReplyClock;
 import org.jspecify.annotations.Nullable;
 
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The output of an {@link AcceptedConnection}: its replies in request order, its messages and pushes, and their accounting. */
 final class Responder {
@@ -78,6 +81,11 @@ final class Responder {
         }
     }
 
+    void started(long sequence, long now, Run run) {
+        times.commands().started(sequence, run);
+        times.started(sequence, now, run);
+    }
+
     @Nullable
     Request blocked() {
         return blocked;
@@ -113,7 +121,10 @@ final class Responder {
                 connection.closeAfterReplies();
             }
         }
-        Reply bounded = share.replyOrError(times.inFlight(sequence), reply);
+        Inbound request = times.inFlight(sequence);
+        Reply bounded = request instanceof Run run
+                ? share.replyOrErrors(run, reply)
+                : share.replyOrError((Request) request, reply);
         long before = pipeline.parkedBytes() + connection.outBytes();
         times.finished(sequence, clock.now(), bounded);
         pipeline.complete(sequence, bounded);
@@ -127,14 +138,17 @@ final class Responder {
 
     private void write(long sequence, Reply reply) {
         times.commands().writing(sequence, reply);
-        write(reply);
+        int dropped = isAbandoned ? firstDroppedOfRun(reply) : -1;
+        if (dropped > 0) {
+            // These have been executed, and must not be sent again.
+            write(reply.withItems(reply.items().subList(0, dropped)));
+        }
+        write(dropped < 0 ? reply : Run.replyIn(reply, dropped));
         times.commands().written();
     }
 
     private void write(Reply reply) {
-        if (isAbandoned
-                && (reply.errorClass() == ErrorClass.UNKNOWN
-                        || reply.isError(ErrorCode.UNAVAILABLE))) {
+        if (isAbandoned && isDropped(reply)) {
             isSilent = true;
             connection.closeAfterReplies();
         }
@@ -149,6 +163,19 @@ final class Responder {
             // Resuming asks the codec for the next request, once the client has read enough.
             connection.pause(true);
         }
+    }
+
+    /** Returns the index of the first command of a split run that was dropped; -1 if there is none. */
+    private static int firstDroppedOfRun(Reply reply) {
+        return IntStream.range(0, reply.items().size())
+                .filter(i -> reply.items().get(i).word(0).equals("ERR")
+                        && isDropped(Run.replyIn(reply, i)))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static boolean isDropped(Reply reply) {
+        return reply.errorClass() == ErrorClass.UNKNOWN || reply.isError(ErrorCode.UNAVAILABLE);
     }
 
     /** Stops the accounting that is only for clients. */

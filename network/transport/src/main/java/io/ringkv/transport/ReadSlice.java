@@ -2,6 +2,7 @@ package io.ringkv.transport;
 
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 
 /**
@@ -44,21 +45,23 @@ public final class ReadSlice {
 
     /** Counts a request that is about to be served. Returns its timestamp, which is never before its arrival. */
     public long countRequest(Inbound found) {
-        if (sinceClockRead == REQUESTS_PER_CLOCK_READ) {
+        if (sinceClockRead >= REQUESTS_PER_CLOCK_READ) {
             sinceClockRead = 0;
             now = System.nanoTime();
         }
-        sinceClockRead = isCheap(found) ? sinceClockRead + 1 : REQUESTS_PER_CLOCK_READ;
-        requests++;
-        iterationRequests++;
+        int count = found instanceof Run run ? run.size() : 1;
+        sinceClockRead = isCheap(found) ? sinceClockRead + count : REQUESTS_PER_CLOCK_READ;
+        requests += count;
+        iterationRequests += count;
         return now;
     }
 
     private static boolean isCheap(Inbound found) {
-        return found instanceof Request request
-                && (request.verb() == Verb.GET
-                        || request.verb() == Verb.PUT
-                        || request.verb() == Verb.CALL && request.keys().size() == 1);
+        return found instanceof Run
+                || found instanceof Request request
+                        && (request.verb() == Verb.GET
+                                || request.verb() == Verb.PUT
+                                || request.verb() == Verb.CALL && request.keys().size() == 1);
     }
 
     /**
@@ -76,6 +79,11 @@ public final class ReadSlice {
     public void countBytes(Request request, long expectedReplyBytes) {
         turnBytes +=
                 request.valueBytes() + (request.writes() ? 0 : expectedReplyBytes / REPLY_DIVISOR);
+    }
+
+    public void countBytes(Run run, long expectedReplyBytes) {
+        turnBytes += run.valueBytes()
+                + (run.writes() ? 0 : run.size() * expectedReplyBytes / REPLY_DIVISOR);
     }
 
     public boolean isTurnLarge() {

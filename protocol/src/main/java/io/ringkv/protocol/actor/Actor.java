@@ -3,6 +3,7 @@ package io.ringkv.protocol.actor;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 
 /**
  * The event interface of a process: one method for each event that can reach it. Implementations are deterministic.
@@ -20,11 +21,16 @@ public interface Actor extends ScriptKeys {
     void request(long now, long connection, long sequence, Request request);
 
     /**
-     * Like {@link #request}, for a request on keys of database 0. Those of one connection must take effect in order,
+     * Like {@link #request}, for a request on keys. Those of one connection, which are for one database at a time, must take effect in order,
      * whatever their slots are.
      */
     default void orderedRequest(long now, long connection, long sequence, Request request) {
         request(now, connection, sequence, request);
+    }
+
+    /** Like {@link #orderedRequest}, for a run. An actor without data refuses its first command, and so all of them. */
+    default void run(long now, long connection, long sequence, Run run) {
+        request(now, connection, sequence, Request.call(run.command(0)));
     }
 
     @Override

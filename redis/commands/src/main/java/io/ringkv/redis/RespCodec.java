@@ -80,18 +80,18 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public @Nullable Inbound next(ByteBuf in) {
-        while (!session.hasRequests()) {
+        while (!session.hasRequests() || session.hasOpenRun()) {
             if (closed) {
                 in.skipBytes(in.readableBytes());
-                return null;
+                break;
             }
             if (login.waitsForUsers() || session.hasWaitingCommand()) {
-                return null;
+                break;
             }
             try {
                 List<byte[]> words = reader.next(in);
                 if (words == null) {
-                    return null;
+                    break;
                 }
                 if (isNamed(words.get(0), POST) || isNamed(words.get(0), HOST)) {
                     // A web page can make a browser send HTTP here, whose body would run as

@@ -1,7 +1,9 @@
 package io.ringkv.redis;
 
+import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ScriptKeys;
@@ -59,7 +61,7 @@ public final class Sequencer {
     private Verb verb = Verb.PING;
     private boolean changesIndexes;
 
-    private @Nullable Request waiting;
+    private @Nullable Inbound waiting;
 
     /**
      * Returns whether the request may go on to {@link #start}. If not, it is kept for {@link #release}, and no further
@@ -84,6 +86,20 @@ public final class Sequencer {
         scriptSlot = !isStrict && next == Destination.ORDERED ? request.slot() : -1;
         verb = request.verb();
         changesIndexes = next == Destination.SEARCH && request.writes();
+        return true;
+    }
+
+    /** Like {@link #tryAdmit(ScriptKeys, Request, boolean, boolean)}, for a run, which goes straight to {@link Actor#run}. */
+    public boolean tryAdmit(Run run, boolean othersInFlight) {
+        Destination next = run.database() == 0 ? Destination.ORDERED : Destination.DATABASE;
+        if (othersInFlight && (destination != next || database != run.database())) {
+            waiting = run;
+            return false;
+        }
+        destination = next;
+        database = run.database();
+        scriptSlot = -1;
+        verb = Verb.CALL;
         return true;
     }
 
@@ -200,7 +216,7 @@ public final class Sequencer {
             long sequence,
             Request request,
             boolean keepsOrder) {
-        if (destination == Destination.ORDERED
+        if (isStrictDestination()
                 && !isIndependent(request)
                 && (keepsOrder || request.has(Option.CROSS_SLOT))) {
             actor.orderedRequest(now, connection, sequence, request);
@@ -236,8 +252,8 @@ public final class Sequencer {
     }
 
     /** Removes and returns the waiting request, if there is one. */
-    public @Nullable Request release() {
-        Request next = waiting;
+    public @Nullable Inbound release() {
+        Inbound next = waiting;
         waiting = null;
         return next;
     }

@@ -326,8 +326,9 @@ class CollectionsTest {
         Args push = RedisCommands.TABLE.parse(MapKeyStore.words("RPUSH k b"));
         Args next = RedisCommands.TABLE.parse(MapKeyStore.words(command));
 
-        assertThat(executor.executeInGroup(push, grouped.keys, keys, false)).isNotNull();
-        assertThat(executor.executeInGroup(next, grouped.keys, keys, false)).isNull();
+        executor.beginOutput(false);
+        assertThat(executor.tryAppend(push, keys, 1_000)).isTrue();
+        assertThat(executor.tryAppend(next, keys, 1_000)).isFalse();
     }
 
     @Test

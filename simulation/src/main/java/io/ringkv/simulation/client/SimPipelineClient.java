@@ -99,6 +99,14 @@ public final class SimPipelineClient extends PacedClient {
             connection.open(cluster.randomNode(random));
             send("OK", "SELECT " + (random.nextInt(3) == 0 ? DATABASE : 0));
         }
+        if (random.nextBoolean()) {
+            sendCommands();
+        } else {
+            connection.together(this::sendCommands);
+        }
+    }
+
+    private void sendCommands() {
         for (int left = random.nextInt(DEPTH_MAX); left >= 0; left--) {
             sendCommand("{" + tags.get(random.nextInt(Math.min(2, tags.size()))) + "}pipelined"
                     + generation);

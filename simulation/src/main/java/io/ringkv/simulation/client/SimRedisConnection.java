@@ -28,6 +28,7 @@ public final class SimRedisConnection implements ClientActor {
     private long connection = -1;
     private boolean isConnected;
     private boolean isSent;
+    private boolean isCollecting;
     private Runnable onTick = () -> {};
 
     public SimRedisConnection(
@@ -76,6 +77,14 @@ public final class SimRedisConnection implements ClientActor {
                 .toList()));
     }
 
+    /** Puts the commands that the action sends into one packet, so that the node may form a run of them. */
+    public void together(Runnable sends) {
+        isCollecting = true;
+        sends.run();
+        isCollecting = false;
+        flush();
+    }
+
     void send(byte[] commands) {
         unsent.writeBytes(commands);
         isSent = false;
@@ -108,7 +117,7 @@ public final class SimRedisConnection implements ClientActor {
     }
 
     private void flush() {
-        if (isConnected && unsent.isReadable()) {
+        if (isConnected && !isCollecting && unsent.isReadable()) {
             network.send(connection, unsent.copy());
             unsent.clear();
             isSent = true;

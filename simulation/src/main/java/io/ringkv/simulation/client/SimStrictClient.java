@@ -66,13 +66,22 @@ public final class SimStrictClient {
             connection.close();
         }
         connection.ensureOpen(nodes, random);
+        if (random.nextInt(4) == 0) {
+            sendCommands();
+        } else {
+            connection.together(this::sendCommands);
+        }
+    }
+
+    private void sendCommands() {
         for (int left = random.nextInt(DEPTH_MAX);
                 left >= 0 && inFlight.size() < 2 * DEPTH_MAX;
                 left--) {
-            switch (random.nextInt(8)) {
+            switch (random.nextInt(12)) {
                 case 0 -> mget();
                 case 1, 2 -> useEqualKeys();
                 case 3 -> script();
+                case 4 -> mayFail();
                 default -> singleKey();
             }
         }
@@ -109,6 +118,11 @@ public final class SimStrictClient {
                 random.nextBoolean() ? written : read,
                 SimTransactionClient.command(read, null),
                 SimTransactionClient.command(written, entry.id()));
+    }
+
+    /** Fails while the key exists, which makes the node split the run. */
+    private void mayFail() {
+        send(history.begin(world.now(), List.of()), reply -> {}, "LLEN " + equalKeys.get(0));
     }
 
     private void mget() {

@@ -27,7 +27,7 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
     /** The other rules are those of slots with different primaries. */
     private static Layout layoutFor(Rule rule) {
         return switch (rule) {
-            case O3, O4, O5, O6, S1, S2, S3, S4, S5, S6, S7, S8, S9 -> Layout.COLOCATED;
+            case O3, O4, O5, O6, O7, O8, S1, S2, S3, S4, S5, S6, S7, S8, S9 -> Layout.COLOCATED;
             // Only relaxed lets one pipeline have requests in flight to several slots, and splits
             // reads.
             case R3, R4, R6, X10 -> Layout.RELAXED;
@@ -75,7 +75,8 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
             // The reply to a committed transaction must be lost.
             case X9 -> overlapping(onThreeNodes(Fault.CONNECTION));
             // The replies to a pipeline must be lost.
-            case O3, O4, O5, O6 -> overlapping(onThreeNodes(Fault.CONNECTION).sized(3, 1));
+            case O3, O4, O5, O6, O7, O8 ->
+                overlapping(onThreeNodes(Fault.CONNECTION).sized(3, 1));
             case O1, O2, R1, R3, R4, R5, R6 -> overlapping(onThreeNodes(Fault.CONNECTION));
             // The only replica that has a write must restart before the retry.
             case R2 -> overlapping(overlapping(onThreeNodes(Fault.CRASH, Fault.CUT)));

@@ -13,6 +13,7 @@ import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
@@ -102,6 +103,7 @@ final class ConnectionEnd {
         if (rules.isEnabled(Rule.O1)) {
             client.join(server, () -> false);
         }
+        client.useRuns(() -> Run.KEYS_MAX);
         resp = new RespCodec(
                 client,
                 Login.ofServer(),
@@ -236,7 +238,11 @@ final class ConnectionEnd {
             if (in == null) {
                 return;
             }
-            if (!(in instanceof Request request)) {
+            if (in instanceof Run run) {
+                if (sequencer.tryAdmit(run, order.pending() > 0)) {
+                    actor.run(owner.clock(), id, order.register(null), run);
+                }
+            } else if (!(in instanceof Request request)) {
                 answer(order.register(null), Reply.ok());
             } else if (sequencer.tryAdmit(
                     actor, request, order.pending() > 0, server.isStrict() && !isReadOnly())) {

@@ -38,6 +38,12 @@ public final class RedisClient {
         return this;
     }
 
+    /** Sends commands in one packet. The network still divides it at random, so a long pipeline becomes a few runs. */
+    public RedisClient pipeline(List<String> commands) {
+        connection.together(() -> commands.forEach(connection::send));
+        return this;
+    }
+
     public List<String> received() {
         return received;
     }

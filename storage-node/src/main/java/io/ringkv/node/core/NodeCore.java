@@ -5,12 +5,14 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.command.ScriptCall;
@@ -57,6 +59,11 @@ public final class NodeCore implements Actor, DiskEvents {
     @Override
     public void orderedRequest(long now, long connection, long sequence, Request request) {
         router.data(now, connection, sequence, request, true);
+    }
+
+    @Override
+    public void run(long now, long connection, long sequence, Run run) {
+        parts.data.admit(now, connection, sequence, RunAction.requestOf(run), null);
     }
 
     @Override
@@ -360,7 +367,7 @@ public final class NodeCore implements Actor, DiskEvents {
         if (!serving.isEmpty()) {
             parts.requests.writes.deferred.recover(serving);
             parts.transactions.startServing(now, serving);
-            parts.data.startServing(now, serving);
+            parts.requests.slots.startServing(now, serving);
         }
     }
 
@@ -371,7 +378,7 @@ public final class NodeCore implements Actor, DiskEvents {
         }
         parts.requests.continueLargeWrites(now);
         if (parts.maintenance.endTurn(now)) {
-            parts.data.retryWaiting(now);
+            parts.requests.slots.retryWaiting(now);
         }
     }
 

@@ -321,7 +321,7 @@ final class NodeParts {
                         clock,
                         memory),
                 data::submitMaintenance);
-        data.beforeRetry(maintenance::takeTurns);
+        requests.slots.beforeRetry(maintenance::takeTurns);
         clients = new ClientServices(
                 config,
                 ports,

@@ -4,6 +4,7 @@ import io.ringkv.model.actor.ReplyOrder;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,20 @@ public final class Pipeline {
         countRequests();
         countReplyBytes();
         return sequence;
+    }
+
+    /** Returns the sequence number for the run's reply. */
+    public long arrived(Run run) {
+        long sequence = order.register(null);
+        budget.arrived(sequence, run);
+        countRequests();
+        countReplyBytes();
+        return sequence;
+    }
+
+    /** Returns how many commands the next run may have. */
+    public int runCommandsMax() {
+        return budget.runCommandsMax();
     }
 
     /** Returns the sequence number for the error reply to input that is not a valid request. */

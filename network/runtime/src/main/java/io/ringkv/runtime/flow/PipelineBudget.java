@@ -4,6 +4,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Status;
 
 import java.util.Arrays;
@@ -26,6 +27,9 @@ final class PipelineBudget {
 
     /** How many requests each one counts for. */
     private int[] weights = new int[costs.length];
+
+    /** How many replies each one stands for. */
+    private int[] replies = new int[costs.length];
 
     private long first;
     private long next;
@@ -74,7 +78,7 @@ final class PipelineBudget {
         for (int i = 0; i < request.argumentCount(); i++) {
             size += request.argumentBytes(i);
         }
-        add(sequence, (int) Math.min(size, Integer.MAX_VALUE), weightOf(request));
+        add(sequence, (int) Math.min(size, Integer.MAX_VALUE), weightOf(request), 1);
     }
 
     /** The node splits such a write into an operation per key. A read takes far less for each. */
@@ -87,17 +91,29 @@ final class PipelineBudget {
     }
 
     void arrived(long sequence, int cost) {
-        add(sequence, cost, 1);
+        add(sequence, cost, 1, 1);
     }
 
-    private void add(long sequence, int cost, int weight) {
+    void arrived(long sequence, Run run) {
+        add(sequence, (int) run.valueBytes(), run.size(), run.size());
+    }
+
+    /** Returns how many commands fit into the limits, and probably into the output of one run; at least 1. */
+    int runCommandsMax() {
+        long replyBytesMax = Math.min(bytesMax - estimatedBytes(), Run.REPLY_BYTES_MAX / 2);
+        return (int)
+                Math.max(1, Math.min(countMax - count, replyBytesMax / (expectedReplyBytes + 1)));
+    }
+
+    private void add(long sequence, int cost, int weight, int replyCount) {
         next = sequence + 1;
         if (next - first > costs.length) {
             grow();
         }
         costs[indexOf(sequence)] = cost;
         bytes += cost;
-        awaitingReply++;
+        awaitingReply += replyCount;
+        replies[indexOf(sequence)] = replyCount;
         weights[indexOf(sequence)] = weight;
         count += weight;
     }
@@ -110,10 +126,11 @@ final class PipelineBudget {
         // not lower the estimate.
         if (!reply.isError(ErrorCode.OVERLOADED)
                 && (size > 0 || reply.status() != Status.CONFLICT)) {
+            int each = size / replies[indexOf(sequence)];
             expectedReplyBytes =
-                    Math.max(size, expectedReplyBytes + (size - expectedReplyBytes) / 4);
+                    Math.max(each, expectedReplyBytes + (each - expectedReplyBytes) / 4);
         }
-        awaitingReply--;
+        awaitingReply -= replies[indexOf(sequence)];
         bytes += size - costs[indexOf(sequence)];
         costs[indexOf(sequence)] = size;
     }
@@ -135,11 +152,14 @@ final class PipelineBudget {
     private void grow() {
         int[] old = costs;
         int[] oldWeights = weights;
+        int[] oldReplies = replies;
         costs = Arrays.copyOf(old, 2 * old.length);
         weights = new int[costs.length];
+        replies = new int[costs.length];
         for (long sequence = first; sequence < next - 1; sequence++) {
             costs[indexOf(sequence)] = old[(int) sequence & old.length - 1];
             weights[indexOf(sequence)] = oldWeights[(int) sequence & old.length - 1];
+            replies[indexOf(sequence)] = oldReplies[(int) sequence & old.length - 1];
         }
     }
 }

@@ -38,8 +38,8 @@ public final class ClientCounts {
         received--;
     }
 
-    public void command() {
-        commands++;
+    public void addCommands(int count) {
+        commands += count;
     }
 
     public void countTraffic(long in, long out) {

@@ -3,6 +3,7 @@ package io.ringkv.runtime.stats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandObserver;
@@ -25,6 +26,7 @@ public final class CommandTimes implements CommandObserver {
     private static final class Part {
         long sequence = -1;
         long tookNanos;
+        int commands;
 
         @Nullable
         String trace;
@@ -39,6 +41,7 @@ public final class CommandTimes implements CommandObserver {
     private long tookNanos;
     private @Nullable String trace;
     private @Nullable Reply lastReply;
+    private int commandsLeft;
     private boolean hasLeft;
 
     public CommandTimes(SlowLog log, CommandCounts counts) {
@@ -51,6 +54,15 @@ public final class CommandTimes implements CommandObserver {
     }
 
     public void started(long sequence, Request request) {
+        started(sequence, 1, request.optionCount() == 0 ? null : request.option(Option.TRACE));
+    }
+
+    /** Each command of a run takes as long as the whole. */
+    public void started(long sequence, Run run) {
+        started(sequence, run.size(), null);
+    }
+
+    private void started(long sequence, int commands, @Nullable String traceId) {
         while (at(sequence).sequence >= 0) {
             Part[] old = parts;
             parts = new Part[2 * old.length];
@@ -63,7 +75,8 @@ public final class CommandTimes implements CommandObserver {
         Part part = at(sequence);
         part.sequence = sequence;
         part.tookNanos = 0;
-        part.trace = request.optionCount() == 0 ? null : request.option(Option.TRACE);
+        part.commands = commands;
+        part.trace = traceId;
     }
 
     /** Whether this request is a part of a command. */
@@ -85,6 +98,7 @@ public final class CommandTimes implements CommandObserver {
             part.sequence = -1;
             tookNanos = Math.max(tookNanos, part.tookNanos);
             trace = part.trace;
+            commandsLeft = part.commands;
         }
     }
 
@@ -119,7 +133,10 @@ public final class CommandTimes implements CommandObserver {
                     .forEach(each ->
                             log.add(SlowRequest.of(client, each, tookNanos, status, trace)));
         }
-        tookNanos = 0;
-        trace = null;
+        if (--commandsLeft <= 0) {
+            commandsLeft = 0;
+            tookNanos = 0;
+            trace = null;
+        }
     }
 }

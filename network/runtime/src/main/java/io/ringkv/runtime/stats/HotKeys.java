@@ -4,6 +4,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.keys.KeyText;
 
 import java.util.Arrays;
@@ -87,6 +88,14 @@ public final class HotKeys {
             }
         } else if (first == 0 && request.hasKey()) {
             count(now, request.database(), request.key());
+        }
+    }
+
+    void sample(long now, Run run) {
+        for (int i = ThreadLocalRandom.current().nextInt(sampleOneIn);
+                i < run.size();
+                i += sampleOneIn) {
+            count(now, run.database(), run.command(i).keys().get(0));
         }
     }
 

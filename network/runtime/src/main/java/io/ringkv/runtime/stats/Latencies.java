@@ -23,10 +23,10 @@ public final class Latencies {
     private long windowEnds;
     private long count;
 
-    void add(long now, long tookNanos) {
+    void add(long now, long tookNanos, int requests) {
         rotate(now);
-        current.recordValue(Math.min(MICROS_MAX, tookNanos / 1_000));
-        count++;
+        current.recordValueWithCount(Math.min(MICROS_MAX, tookNanos / 1_000), requests);
+        count += requests;
     }
 
     private void rotate(long now) {

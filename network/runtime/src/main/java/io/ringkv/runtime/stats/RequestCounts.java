@@ -66,10 +66,22 @@ public final class RequestCounts {
 
     void record(Request request, Reply reply, long tookNanos) {
         Invocation command = request.invocation();
-        CommandCounters counts = command == null ? of(request.verb()) : named(command.name());
+        if (command == null) {
+            record(of(request.verb()), reply, false, tookNanos);
+        } else {
+            record(command, reply, tookNanos);
+        }
+    }
+
+    void record(Invocation command, Reply reply, long tookNanos) {
+        record(named(command.name()), reply, true, tookNanos);
+    }
+
+    private static void record(
+            CommandCounters counts, Reply reply, boolean hasRespReply, long tookNanos) {
         Status status = reply.status();
         ErrorClass error = status == Status.ERR ? reply.errorClass() : null;
-        if (error == null && command != null && RespValue.errorIn(reply.block()) != null) {
+        if (error == null && hasRespReply && RespValue.errorIn(reply.block()) != null) {
             error = ErrorClass.FATAL;
         }
         if (error == null) {

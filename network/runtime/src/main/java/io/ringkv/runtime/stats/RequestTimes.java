@@ -1,9 +1,11 @@
 package io.ringkv.runtime.stats;
 
+import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.wire.RespValue;
@@ -36,7 +38,7 @@ public final class RequestTimes {
     private final CommandTimes commands;
     private final Activity activity;
     private final String from;
-    private @Nullable Request[] requests = new @Nullable Request[INITIAL_CAPACITY];
+    private @Nullable Inbound[] requests = new @Nullable Inbound[INITIAL_CAPACITY];
     private long[] started = new long[INITIAL_CAPACITY];
     private long first;
     private long next;
@@ -71,7 +73,7 @@ public final class RequestTimes {
     }
 
     /** Records the start of a request. Sequences only increase, with gaps for requests that are not timed. */
-    public void started(long sequence, long now, Request request) {
+    public void started(long sequence, long now, Inbound request) {
         if (inFlight == 0) {
             first = sequence;
         }
@@ -85,23 +87,50 @@ public final class RequestTimes {
     }
 
     /** Returns the request with this sequence while it is in flight; otherwise null. */
-    public @Nullable Request inFlight(long sequence) {
+    public @Nullable Inbound inFlight(long sequence) {
         return sequence >= first && sequence < next ? requests[indexOf(sequence)] : null;
     }
 
     /** Records that the actor has replied. The time that the reply then waits for earlier replies does not count. */
     public void finished(long sequence, long now, Reply reply) {
-        Request request = inFlight(sequence);
-        if (request == null) {
+        Inbound finished = inFlight(sequence);
+        if (finished == null) {
             return;
         }
         requests[indexOf(sequence)] = null;
         inFlight--;
         long took = now - started[indexOf(sequence)];
         commands.finished(sequence, took);
-        boolean isOwn = !commands.has(sequence);
+        if (finished instanceof Run run) {
+            record(now, run, reply, took);
+        } else {
+            record(now, (Request) finished, reply, took, !commands.has(sequence));
+        }
+        while (first < next && requests[indexOf(first)] == null) {
+            first++;
+        }
+    }
+
+    private void record(long now, Run run, Reply reply, long took) {
+        latencies.add(now, took, run.size());
+        for (int i = 0; i < run.size(); i++) {
+            counts.record(run.command(i), run.replyTo(i, reply), took);
+        }
+        activity.hotKeys().sample(now, run);
+        activity.prefixes().sample(now, run);
+        recordSpike(took);
+    }
+
+    private void recordSpike(long took) {
+        if (activity.server().latency().isSpike(took / 1_000_000)) {
+            activity.server().latency().add(System.currentTimeMillis(), took / 1_000_000);
+        }
+    }
+
+    /** @param isOwn false for a part of a command */
+    private void record(long now, Request request, Reply reply, long took, boolean isOwn) {
         if (request.verb().isData()) {
-            latencies.add(now, took);
+            latencies.add(now, took, 1);
             if (!fromServer && !isRepeated(request, reply)) {
                 counts.record(request, reply, took);
                 if (isOwn) {
@@ -111,23 +140,20 @@ public final class RequestTimes {
                 activity.prefixes().sample(now, request, reply);
             }
 
-            if (!fromServer && activity.server().latency().isSpike(took / 1_000_000)) {
-                activity.server().latency().add(System.currentTimeMillis(), took / 1_000_000);
+            if (!fromServer) {
+                recordSpike(took);
             }
         }
 
         if (isOwn && log.isSlow(took)) {
             log(request, took, SlowRequest.statusOf(reply));
         }
-        while (first < next && requests[indexOf(first)] == null) {
-            first++;
-        }
     }
 
     /** Records a request that another node has forwarded in a frame. */
     public void recordForwarded(long now, long arrivedAt, Supplier<Request> request, Reply reply) {
         long took = now - arrivedAt;
-        latencies.add(now, took);
+        latencies.add(now, took, 1);
         if (log.isSlow(took)) {
             log(request.get(), took, SlowRequest.statusOf(reply));
         }
@@ -160,12 +186,14 @@ public final class RequestTimes {
     public void clientDisconnected() {
         long now = System.nanoTime();
         for (long sequence = first; inFlight > 0 && sequence < next; sequence++) {
-            Request request = requests[indexOf(sequence)];
-            if (request != null) {
+            Inbound pending = requests[indexOf(sequence)];
+            if (pending != null) {
                 inFlight--;
                 requests[indexOf(sequence)] = null;
                 long took = now - started[indexOf(sequence)];
-                if (!commands.has(sequence) && log.isSlow(took)) {
+                if (pending instanceof Request request
+                        && !commands.has(sequence)
+                        && log.isSlow(took)) {
                     log(request, took, SlowRequest.CLIENT_LEFT);
                 }
             }
@@ -177,10 +205,10 @@ public final class RequestTimes {
     }
 
     private void grow() {
-        @Nullable Request[] oldRequests = requests;
+        @Nullable Inbound[] oldRequests = requests;
         long[] oldStarted = started;
         int mask = oldRequests.length - 1;
-        requests = new @Nullable Request[2 * oldRequests.length];
+        requests = new @Nullable Inbound[2 * oldRequests.length];
         started = new long[2 * oldStarted.length];
         for (long sequence = first; sequence < first + oldRequests.length; sequence++) {
             requests[indexOf(sequence)] = oldRequests[(int) sequence & mask];

@@ -3,10 +3,12 @@ package io.ringkv.runtime.stats;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.Run;
+import io.ringkv.redis.command.Args;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The key prefixes that this process's clients name most often in cross-slot transactions. Thread-safe. */
@@ -23,17 +25,29 @@ public final class TransactionPrefixes {
 
     /** Only the reply tells whether a script has left its slot. */
     void sample(long now, Request request, Reply reply) {
-        if (request.verb() != Verb.GET
-                && request.verb() != Verb.PUT
-                && ThreadLocalRandom.current().nextInt(SAMPLE_ONE_IN) == 0
+        if (ThreadLocalRandom.current().nextInt(SAMPLE_ONE_IN) == 0
                 && reply.field(Option.CROSS_SLOT.wireName()) != null) {
-            request.keys().stream()
-                    .limit(KEYS_MAX)
-                    .map(key -> new String(prefixOf(key), StandardCharsets.ISO_8859_1))
-                    .distinct()
-                    .forEach(prefix -> prefixes.count(
-                            now, request.database(), prefix.getBytes(StandardCharsets.ISO_8859_1)));
+            count(now, request.database(), request.keys());
         }
+    }
+
+    void sample(long now, Run run) {
+        for (int i = ThreadLocalRandom.current().nextInt(SAMPLE_ONE_IN);
+                i < run.size();
+                i += SAMPLE_ONE_IN) {
+            if (run.command(i) instanceof Args command && !command.isInOneSlot(run.database())) {
+                count(now, run.database(), command.keys());
+            }
+        }
+    }
+
+    private void count(long now, int database, List<byte[]> keys) {
+        keys.stream()
+                .limit(KEYS_MAX)
+                .map(key -> new String(prefixOf(key), StandardCharsets.ISO_8859_1))
+                .distinct()
+                .forEach(prefix -> prefixes.count(
+                        now, database, prefix.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     /** A prefix ends after the first colon, or before a digit, which probably begins an id. */

@@ -13,7 +13,7 @@ class LatenciesTest {
 
     private void add(double atSeconds, int count, long micros) {
         for (int i = 0; i < count; i++) {
-            latencies.add((long) (atSeconds * SECOND), micros * 1_000);
+            latencies.add((long) (atSeconds * SECOND), micros * 1_000, 1);
         }
     }
 

@@ -57,20 +57,32 @@ public final class CommandExecutor {
         return takeReply(store);
     }
 
+    /** Starts the output of commands that share a {@linkplain Keyspace#forGroup keyspace}. */
+    public void beginOutput(boolean resp3) {
+        writer.to(buffer.clear(), resp3);
+    }
+
     /**
-     * Like {@link #execute}, for a {@linkplain Keyspace#forGroup group}. Returns null if the command fails or must start another
-     * group, after which the keyspace and the store must be discarded.
+     * Executes a command, and appends its reply to the output. Returns false if it fails, must start another group, or makes the output
+     * longer than the limit. The keyspace and the store must then be discarded.
      */
-    public byte @Nullable [] executeInGroup(
-            Args args, KeyStore store, Keyspace keys, boolean resp3) {
+    public boolean tryAppend(Args args, Keyspace keys, int outputBytesMax) {
         try {
-            boolean succeeded =
-                    run(args, args.command().handler(), keys, resp3, limits.commandBytesMax());
-            byte[] reply = takeReply(store);
-            return succeeded ? reply : null;
+            return run(
+                    args,
+                    args.command().handler(),
+                    keys,
+                    keys.nowMs(),
+                    writer,
+                    limits,
+                    (long) outputBytesMax - writer.position());
         } catch (Keyspace.StaleRowException e) {
-            return null;
+            return false;
         }
+    }
+
+    public byte[] takeOutput() {
+        return takeBuffer();
     }
 
     /** Executes a command whose reply is limited only by the memory of its operation, and returns that in pieces. */
@@ -143,8 +155,9 @@ public final class CommandExecutor {
     }
 
     private byte[] takeBuffer() {
-        byte[] reply = ByteBufUtil.getBytes(buffer);
-        buffer = buffer.capacity() > BUFFER_BYTES_RETAINED ? Unpooled.buffer() : buffer.clear();
+        boolean isRetained = buffer.capacity() <= BUFFER_BYTES_RETAINED;
+        byte[] reply = ByteBufUtil.getBytes(buffer, 0, buffer.writerIndex(), isRetained);
+        buffer = isRetained ? buffer.clear() : Unpooled.buffer();
         writer.to(buffer, false);
         return reply;
     }

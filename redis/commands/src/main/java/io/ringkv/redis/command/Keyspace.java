@@ -210,6 +210,16 @@ public final class Keyspace {
         return row == null ? null : whole(key, row);
     }
 
+    /** Like {@link #get}, without copying a flat string. The result must not be changed. */
+    public @Nullable ByteBuffer view(byte[] key) throws RespException {
+        Row row = find(key, ValueType.STRING);
+        return row == null ? null : view(key, row);
+    }
+
+    private ByteBuffer view(byte[] key, Row row) throws RespException {
+        return row.hasPages() ? ByteBuffer.wrap(whole(key, row)) : row.valueBuffer();
+    }
+
     /** Like {@link #get}, for a value that will be parsed. Of a long paged string, it reads only enough to fail that. */
     public byte @Nullable [] getToParse(byte[] key) throws RespException {
         Row row = find(key, ValueType.STRING);
@@ -246,10 +256,7 @@ public final class Keyspace {
     /** Like {@link #getIfString}, without copying a flat string. The result must not be changed. */
     public @Nullable ByteBuffer viewIfString(byte[] key) throws RespException {
         Row row = store.find(key);
-        if (row == null || row.type() != ValueType.STRING) {
-            return null;
-        }
-        return row.hasPages() ? ByteBuffer.wrap(whole(key, row)) : row.valueBuffer();
+        return row == null || row.type() != ValueType.STRING ? null : view(key, row);
     }
 
     private byte[] whole(byte[] key, Row row) throws RespException {

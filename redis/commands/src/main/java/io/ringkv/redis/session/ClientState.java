@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** The settings of one client connection, such as its name, its protocol version and its selected database. */
@@ -74,6 +76,7 @@ public final class ClientState {
     private ServerState server = new ServerState(0);
     private LongSupplier inputBytes = () -> 0;
     private LongSupplier outputBytes = () -> 0;
+    private @Nullable IntSupplier runCommandsMax;
     private @Nullable Transaction transaction;
     private @Nullable PendingReplies pending;
     private @Nullable CommandObserver observer;
@@ -175,6 +178,19 @@ public final class ClientState {
     public void useBuffers(LongSupplier input, LongSupplier output) {
         inputBytes = input;
         outputBytes = output;
+    }
+
+    /** Lets the session pass its commands on in runs, of as many as the connection has room for. */
+    public void useRuns(IntSupplier commandsMax) {
+        runCommandsMax = commandsMax;
+    }
+
+    boolean sendsRuns() {
+        return runCommandsMax != null && !usesText;
+    }
+
+    int runCommandsMax() {
+        return Objects.requireNonNull(runCommandsMax).getAsInt();
     }
 
     void useSession(Transaction itsTransaction, PendingReplies itsPending) {

@@ -62,6 +62,13 @@ final class DataCommands {
                 });
     }
 
+    /** Returns the handler for a command of a run that has got a reply of its own. */
+    static ReplyHandler handlerOf(Args args, boolean resp3, Session session) {
+        return args.writes()
+                ? ReplyHandlers.RAW
+                : new ChunkedReply(inClientProtocol(args, resp3), session);
+    }
+
     private static void sendSplit(Args args, Session session) throws RespException {
         ClientState client = session.client();
         boolean resp3 = client.resp3();

@@ -2,6 +2,7 @@ package io.ringkv.redis.session;
 
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Run;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -11,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 
 /** The commands of a connection that have no reply yet, in order, and the memory that the large ones hold. */
 final class PendingReplies {
@@ -28,6 +31,10 @@ final class PendingReplies {
         /** Null for a command that is rejected or queued, and for a request that the session adds. */
         @Nullable
         Args command;
+
+        /** Set in place of the command. */
+        @Nullable
+        Run run;
 
         List<Args> queued = List.of();
         long bytes;
@@ -67,13 +74,42 @@ final class PendingReplies {
         queue.add(added);
     }
 
+    void add(Run run) {
+        Pending added = new Pending(ReplyHandlers.RAW, run.resp3(), false);
+        added.run = run;
+        queue.add(added);
+    }
+
+    @Nullable
+    Run oldestRun() {
+        Pending oldest = queue.peek();
+        return oldest == null ? null : oldest.run;
+    }
+
+    /** Replaces the oldest run with its commands. */
+    void splitOldest(Function<Args, ReplyHandler> handlers) {
+        Run run = Objects.requireNonNull(queue.remove().run);
+        for (int i = run.size() - 1; i >= 0; i--) {
+            Args command = (Args) run.command(i);
+            Pending alone = new Pending(handlers.apply(command), run.resp3(), false);
+            alone.command = command;
+            queue.addFirst(alone);
+        }
+    }
+
     void abandonOldest() {
-        queue.stream().filter(each -> each.command != null).findFirst().ifPresent(this::report);
+        queue.stream()
+                .filter(each -> each.command != null || each.run != null)
+                .findFirst()
+                .ifPresent(this::report);
     }
 
     private void report(Pending ended) {
         if (ended.command != null) {
             client.ended(ended.command, ended.queued, ended.failed);
+        }
+        for (int i = 0; ended.run != null && i < ended.run.size(); i++) {
+            client.ended((Args) ended.run.command(i), List.of(), false);
         }
     }
 

@@ -9,6 +9,7 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
@@ -59,6 +60,7 @@ public final class Session {
     private final Deque<Inbound> outbox = new ArrayDeque<>();
     private final PendingReplies pending;
     private final SplitReads splitReads;
+    private final Runs runs;
     private final Transaction transaction = new Transaction();
     private final ScriptRoutes scriptRoutes = new ScriptRoutes();
 
@@ -96,6 +98,7 @@ public final class Session {
         this.clock = clock;
         this.pending = new PendingReplies(client);
         this.splitReads = new SplitReads(outbox, pending);
+        this.runs = new Runs(client, outbox);
         client.useSession(transaction, pending);
     }
 
@@ -141,7 +144,7 @@ public final class Session {
         long requestBytes = (long) REQUEST_BYTES
                 * (args.count() + (isExec(args) ? 2L * transaction.commandCount() : 0));
         if (Transaction.memoryOf(args) + requestBytes < LARGE_BYTES) {
-            dispatch(args);
+            dispatch(args, true);
         } else {
             runLarge(args, requestBytes);
         }
@@ -184,7 +187,7 @@ public final class Session {
             return;
         }
         long queuedBefore = transaction.heldBytes();
-        dispatch(args);
+        dispatch(args, false);
         // A single request is already charged to the limits of the pipeline and the node.
         boolean isOneRequest = hasFewKeys && outbox.size() == 1 && outbox.peek() instanceof Request;
         long held = isOneRequest ? 0 : bytes + queuedBefore - transaction.heldBytes();
@@ -193,7 +196,7 @@ public final class Session {
         }
     }
 
-    private void dispatch(Args args) {
+    private void dispatch(Args args, boolean mayJoinRun) {
         String denied = CommandGuard.refusal(args, this);
         if (denied != null) {
             client.server().countRejection(args.name());
@@ -215,6 +218,10 @@ public final class Session {
             if (transaction.isOpen() && !args.command().has(Flag.NOT_QUEUED)) {
                 transaction.queue(args, limits.transactionBytesMax(), client.isInServer());
                 reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
+                return;
+            }
+            if (mayJoinRun && handler instanceof Handler.Data && runs.accepts(args)) {
+                addToRun(args);
                 return;
             }
             track(args);
@@ -240,6 +247,28 @@ public final class Session {
         } catch (RespException e) {
             replyError(e.error(), false);
         }
+    }
+
+    private void addToRun(Args args) throws RespException {
+        try {
+            args.validateKeys(limits);
+        } catch (RespException e) {
+            pending.expect(args, List.of());
+            throw e;
+        }
+        Run open = runs.open();
+        if (open != null) {
+            open.add(args);
+        } else {
+            Run run = runs.begin(args);
+            pending.add(run);
+            splitReads.send(run);
+        }
+    }
+
+    /** Whether the next command could join the newest run, which should therefore not be polled while there is more input. */
+    public boolean hasOpenRun() {
+        return runs.open() != null;
     }
 
     /** Clients rely on a PONG to follow the invalidations of all earlier writes, which other nodes may still be sending. */
@@ -274,7 +303,7 @@ public final class Session {
     Exec.Part prepareForExec(Args args) {
         List<Exec.Part> parts = new ArrayList<>(1);
         execParts = parts;
-        dispatch(args);
+        dispatch(args, false);
         execParts = null;
         Exec.Part part = parts.get(0);
 
@@ -454,6 +483,11 @@ public final class Session {
         }
         awaitsChunk = false;
         boolean complete = accept(reply, out);
+        acceptDeferred(out);
+        return complete;
+    }
+
+    private void acceptDeferred(ByteBuf out) {
         while (!awaitsChunk && !deferred.isEmpty()) {
             Reply next = deferred.remove();
             deferredBytes -= next.blockBytes();
@@ -461,7 +495,6 @@ public final class Session {
         }
         // Shrinking the reservation always succeeds.
         boolean unused = mayHold.test(heldBytes());
-        return complete;
     }
 
     private void defer(Reply reply) {
@@ -472,6 +505,11 @@ public final class Session {
     }
 
     private boolean accept(Reply reply, ByteBuf out) {
+        Run run = pending.oldestRun();
+        if (run != null && !Runs.isOutput(reply)) {
+            acceptSeparately(run, reply, out);
+            return true;
+        }
         client.recordAcks(reply);
         long heldBefore = pending.heldBytes();
         boolean complete = pending.accept(reply, out);
@@ -480,6 +518,20 @@ public final class Session {
             boolean unused = mayHold.test(heldBytes());
         }
         return complete;
+    }
+
+    /** Passes each command of the oldest run its own reply. An abandoned connection may get only the first ones. */
+    private void acceptSeparately(Run run, Reply reply, ByteBuf out) {
+        runs.wasSplit(run);
+        pending.splitOldest(command -> DataCommands.handlerOf(command, run.resp3(), this));
+        for (int i = (reply.items().isEmpty() ? run.size() : reply.items().size()) - 1;
+                i >= 0;
+                i--) {
+            Reply own = run.replyTo(i, reply);
+            deferred.addFirst(own);
+            deferredBytes += own.blockBytes();
+        }
+        acceptDeferred(out);
     }
 
     /** Whether all commands have their replies, except for one that waits for data or for invalidations. */

@@ -20,6 +20,8 @@ import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -140,7 +142,15 @@ public final class StringCommands {
     private StringCommands() {}
 
     private static void get(Args args, Keyspace keys, RespWriter out) throws RespException {
-        out.bulkOrNil(keys.get(args.bytes(1)));
+        writeOrNil(keys.view(args.bytes(1)), out);
+    }
+
+    private static void writeOrNil(@Nullable ByteBuffer value, RespWriter out) {
+        if (value == null) {
+            out.nil();
+        } else {
+            out.bulk(value);
+        }
     }
 
     private static void set(Args args, Keyspace keys, RespWriter out) throws RespException {
@@ -228,12 +238,7 @@ public final class StringCommands {
     private static void mget(Args args, Keyspace keys, RespWriter out) throws RespException {
         out.array(args.keys().size());
         for (byte[] key : args.keys()) {
-            ByteBuffer value = keys.viewIfString(key);
-            if (value == null) {
-                out.nil();
-            } else {
-                out.bulk(value);
-            }
+            writeOrNil(keys.viewIfString(key), out);
         }
     }
 

@@ -122,6 +122,10 @@ public final class RespWriter {
             return;
         }
         header('$', length);
+        if (out instanceof UnpooledHeapByteBuf heap && length > 2 * heap.capacity()) {
+            // The array of a reply that is one long string can then be passed on without a copy.
+            heap.capacity(heap.writerIndex() + length + Short.BYTES);
+        }
         out.writeBytes(bytes, from, length);
         out.writeShort(CRLF);
     }

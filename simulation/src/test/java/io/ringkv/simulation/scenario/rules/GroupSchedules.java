@@ -58,6 +58,18 @@ final class GroupSchedules {
         expect(BEFORE, BETWEEN, AFTER);
     }
 
+    /** One of the two nodes does not become the primary, and so has to wait for its lookups. */
+    void runsAreLostWithThePrimary() {
+        others.forEach(node -> script.cutOneWay(node, primary));
+        List<RedisClient> clients = others.stream()
+                .map(node -> OrderSchedules.sendIncrements(
+                        script, node, "{" + written + "}" + node.name()))
+                .toList();
+        script.seconds(0.02);
+        killPrimary();
+        clients.forEach(each -> OrderSchedules.expectCounts(script, each));
+    }
+
     void onlyAPartialReplicaHasAWrite() {
         script.cut(primary, others.get(1));
         cluster.diskExhausted(others.get(0), true);

@@ -4,12 +4,16 @@ import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The schedules of {@link RuleScheduleTest} for {@code cross-slot strict}. With one replica, database 0 is a consistency group. */
 final class OrderSchedules {
     private static final String LONG_WORK = "for i = 1, 300000 do end ";
+    private static final int PIPELINES = 3;
+    private static final int DEPTH = 20;
 
     private final Script script;
     private final String first;
@@ -76,6 +80,31 @@ final class OrderSchedules {
         RedisClient client = sendWithoutReplies("MULTI", "INCR " + first, "INCR " + second, "EXEC");
         reconnect();
         MessagingSchedules.expect(script, client, "OK", "QUEUED", "QUEUED", "[1, 1]");
+    }
+
+    void theRepliesToRunsAreLost() {
+        script.cutOneWay(script.primaryOf(first), other);
+        RedisClient client = sendIncrements(script, other, first);
+        reconnect();
+        expectCounts(script, client);
+    }
+
+    static RedisClient sendIncrements(Script script, SimHost node, String key) {
+        RedisClient client = script.redis(node);
+        for (int i = 0; i < PIPELINES; i++) {
+            script.seconds(0.02);
+            client.pipeline(Collections.nCopies(DEPTH, "INCR " + key));
+        }
+        return client;
+    }
+
+    static void expectCounts(Script script, RedisClient client) {
+        MessagingSchedules.expect(
+                script,
+                client,
+                IntStream.rangeClosed(1, PIPELINES * DEPTH)
+                        .mapToObj(Integer::toString)
+                        .toArray(String[]::new));
     }
 
     private RedisClient sendWithoutReplies(String... commands) {

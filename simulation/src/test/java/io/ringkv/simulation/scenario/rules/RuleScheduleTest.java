@@ -105,6 +105,8 @@ class RuleScheduleTest {
             case O3, O4 -> new OrderSchedules(fixture.script).aLongScriptReturnsFromTheGroup();
             case O5 -> new OrderSchedules(fixture.script).theReplyToAReadIsLostAfterTheNextWrite();
             case O6 -> new OrderSchedules(fixture.script).theReplyToATransactionIsLost();
+            case O7 -> new OrderSchedules(fixture.script).theRepliesToRunsAreLost();
+            case O8 -> new GroupSchedules(fixture.script).runsAreLostWithThePrimary();
             case P1 -> MessagingSchedules.aSubscriptionIsSlowToReachAnotherNode(fixture);
             case P3 -> MessagingSchedules.theAcknowledgementOfAMessageIsLost(fixture);
             case P4 -> MessagingSchedules.aScriptPublishesAndIsNeverCommitted(fixture);
@@ -154,7 +156,7 @@ class RuleScheduleTest {
         if (rule == Rule.R6) {
             return quiet.cluster(quiet.cluster().withLeases(NodeTiming.DEFAULT.leaseNanos()));
         }
-        if (EnumSet.range(Rule.O3, Rule.O6).contains(rule)) {
+        if (EnumSet.range(Rule.O3, Rule.O7).contains(rule)) {
             return quiet.sized(3, 1).layout(Layout.COLOCATED);
         }
         if (rule == Rule.S7 || rule == Rule.S8) {

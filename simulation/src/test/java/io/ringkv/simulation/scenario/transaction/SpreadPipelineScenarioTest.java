@@ -74,8 +74,14 @@ class SpreadPipelineScenarioTest {
         expect(send("SET $ " + value), "OK");
 
         RedisClient client = send("GETDEL $");
-        script.killAfter(
+        // No transaction commits if the whole pipeline happens to be one batch.
+        script.silenceAfter(
                 manager, sent -> sent.verb() == Verb.TRANSACTION && Step.of(sent) == Step.COMMIT);
+        script.waitFor(
+                "a commit or all replies",
+                () -> script.isSilenced(manager) || client.received().size() == keys.size());
+        script.seconds(0.01);
+        cluster.kill(manager);
 
         expect(client, value);
     }

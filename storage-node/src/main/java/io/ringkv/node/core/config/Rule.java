@@ -52,6 +52,9 @@ public enum Rule {
     O4("the requests that return from the consistency group are resent before all later ones"),
     O5("a write in the consistency group logs the earlier replies of its pipeline, in any slot"),
     O6("the retry of a request on several slots goes to the slot that has its cached reply"),
+    O7(
+            "a run that may have been executed is split only once its first slot has shown that it was not"),
+    O8("a connection sends nothing else while it looks up the reply to a run"),
     S1("the records of an operation on several slots are replicated atomically"),
     S2("a replica that misses a record of the consistency group is out of sync in all its slots"),
     S3("only complete replicas of the consistency group count toward a quorum"),

@@ -119,6 +119,37 @@ class DifferentialTest {
         }
     }
 
+    /** A command that fails would split its run, and has no effect. So RingKV gets only the others. */
+    @ParameterizedTest
+    @CsvSource({"5, 0", "6, 3"})
+    void runs_of_generated_commands_get_the_replies_of_redis_and_leak_no_page(
+            long seed, String database) throws IOException {
+        RandomCommands commands =
+                new RandomCommands(seed + Long.getLong("ringkv.differential.seed", 0));
+        try (RespWire ringKv = new RespWire(server.port());
+                RespWire reference = new RespWire(redis.port())) {
+            for (RespWire wire : List.of(ringKv, reference)) {
+                wire.call("SELECT", database);
+                wire.call("FLUSHDB");
+            }
+            for (int sent = 0; sent < COMMANDS; sent += PIPELINE_DEPTH) {
+                List<List<String>> succeeded = new ArrayList<>();
+                List<String> expected = new ArrayList<>();
+                while (succeeded.size() < PIPELINE_DEPTH) {
+                    List<String> command = commands.next();
+                    String reply = reference.call(command);
+                    if (!reply.startsWith("-")) {
+                        succeeded.add(command);
+                        expected.add(reply);
+                    }
+                }
+                assertThat(mismatches(succeeded, ringKv, expected)).isEmpty();
+            }
+            ringKv.call("FLUSHDB");
+            Await.until("all pages are freed", Tool.TIMEOUT, () -> pages() == 0);
+        }
+    }
+
     @Tag("full")
     @ParameterizedTest
     @CsvSource({"redis-8, 2", "redis-8, 3", "kvrocks, 2"})
@@ -158,13 +189,26 @@ class DifferentialTest {
 
     private static List<String> mismatches(
             List<List<String>> commands, RespWire ringKv, RespWire reference) throws IOException {
-        String pipeline = commands.stream().map(RespWire::command).collect(Collectors.joining());
-        ringKv.send(pipeline);
-        reference.send(pipeline);
+        reference.send(pipelineOf(commands));
+        List<String> replies = new ArrayList<>();
+        while (replies.size() < commands.size()) {
+            replies.add(reference.readReply());
+        }
+        return mismatches(commands, ringKv, replies);
+    }
+
+    private static String pipelineOf(List<List<String>> commands) {
+        return commands.stream().map(RespWire::command).collect(Collectors.joining());
+    }
+
+    private static List<String> mismatches(
+            List<List<String>> commands, RespWire ringKv, List<String> replies) throws IOException {
+        ringKv.send(pipelineOf(commands));
         List<String> mismatches = new ArrayList<>();
-        for (List<String> command : commands) {
+        for (int i = 0; i < commands.size(); i++) {
+            List<String> command = commands.get(i);
             String actual = normalized(command, ringKv.readReply());
-            String expected = normalized(command, reference.readReply());
+            String expected = normalized(command, replies.get(i));
             if (!actual.equals(expected)) {
                 int from = Math.max(
                         0, Arrays.mismatch(actual.toCharArray(), expected.toCharArray()) - 60);

@@ -1,10 +1,12 @@
 package io.ringkv.node.core.cluster.peer;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.port.NodeDisk;
 import io.ringkv.node.shared.SharedEpoch;
+import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.legacy.OldFormats;
 import io.ringkv.protocol.view.View;
 
@@ -69,6 +71,13 @@ public final class DurableView {
     public boolean hasConsistencyGroup() {
         return accepting()
                 && (view.group().isOpen() || view.group().exists() && !rules.isEnabled(Rule.S8));
+    }
+
+    /** Whether one primary executes all ordered requests of the slot's database: as the consistency group, or as its only slot. */
+    public boolean hasOnePrimary(int slot) {
+        return slot < Slots.COUNT
+                ? hasConsistencyGroup()
+                : accepting() && view().format() >= Formats.RUNS;
     }
 
     public long epoch() {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -229,10 +230,12 @@ public final class OperationRows {
      * nothing else is written.
      */
     public Map<Key, Row> expired() {
-        Map<Key, Row> expired = new LinkedHashMap<>();
-        for (Entry entry : entries) {
+        Map<Key, Row> expired = Collections.emptyMap();
+        for (int i = 0; i < entries.size(); i++) {
+            Entry entry = entries.get(i);
             Row before = entry.before;
             if (before != null && !entry.isExpiryRecorded && before.hasUnrecordedExpiryAt(nowMs)) {
+                expired = expired.isEmpty() ? new LinkedHashMap<>() : expired;
                 expired.put(entry.key, before);
             }
         }
@@ -258,6 +261,11 @@ public final class OperationRows {
             }
         }
         return null;
+    }
+
+    /** Provides the hash of the key that is used next. */
+    public void expect(Key key) {
+        lastKey = key;
     }
 
     /** A command passes the same array several times in a row, and needs its hash only once. */

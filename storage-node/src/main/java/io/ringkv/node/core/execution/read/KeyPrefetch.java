@@ -2,6 +2,7 @@ package io.ringkv.node.core.execution.read;
 
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 
@@ -46,6 +47,14 @@ public final class KeyPrefetch {
             slots[count] = slot;
             uses[count] = use;
             keys[count++] = key;
+        }
+    }
+
+    public void addAll(HashedKeys all, Use use) {
+        for (int i = 0; i < all.size(); i++) {
+            if (i == 0 || all.key(i).hash() != all.key(i - 1).hash()) {
+                add(all.slot(i), all.key(i), use);
+            }
         }
     }
 

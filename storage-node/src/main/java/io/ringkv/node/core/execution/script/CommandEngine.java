@@ -6,9 +6,6 @@ import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.KeyStore;
-import io.ringkv.redis.command.Keyspace;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -39,9 +36,8 @@ public final class CommandEngine {
         return Reply.ok().withBlock(executor.execute(command.args(), store, command.resp3()));
     }
 
-    /** See {@link CommandExecutor#executeInGroup}. */
-    public byte @Nullable [] callInGroup(CommandAction command, KeyStore store, Keyspace keys) {
-        return executor.executeInGroup(command.args(), store, keys, command.resp3());
+    public CommandExecutor executor() {
+        return executor;
     }
 
     /** Like {@link #call}, for a reply of any length. */

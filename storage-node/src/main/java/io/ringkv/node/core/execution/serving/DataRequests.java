@@ -1,9 +1,5 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.peer.Peer;
-import io.ringkv.node.core.cluster.peer.Peers;
-import io.ringkv.node.core.execution.write.LongOperations;
 import io.ringkv.node.core.execution.write.WriteGroups;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -13,31 +9,23 @@ import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 
 /**
- * Routes data requests. Those of this node's clients go through the {@link Forwarder}, and those that have reached their
- * primary to the {@link PrimaryExecutor}. If a slot has no serving primary yet, its requests wait in order, until their
- * deadlines.
+ * Admits the data requests that arrive, prefetches them in batches, and passes each to its router: {@link OrderedRequests} or
+ * {@link SlotRequests}.
  */
-public final class DataRequests implements LongOperations.Listener {
-    private static final long SHORT_WAIT_NANOS = 100_000_000L;
+public final class DataRequests {
 
-    private final String self;
     private final RoleTable roles;
-    private final DurableView views;
-    private final Peers peers;
+    private final SlotRequests slots;
     private final RequestAdmission admission;
 
     private final PrefetchBatch arrivals;
@@ -45,58 +33,36 @@ public final class DataRequests implements LongOperations.Listener {
     private final Forwarder forwarder;
     private final OrderedRequests ordered;
     private final PrimaryExecutor executor;
-    private final ReplicaReads replicaReads;
+
     private final CommandSplitter splitter;
     private final CombinedAttempts combined;
-    private final Redirects redirects;
-    private final WaitTimeouts waitTimeouts;
-    private final LoadMeter load;
-    private final PropagatedTerms propagatedTerms;
-    private Consumer<Operation> crossSlot = operation -> {};
-    private LongConsumer beforeRetry = now -> {};
 
-    /** The time of the last retry. Operations that are queued again between two retries count as waiting since then. */
-    private long lastRetryAt;
+    private final LoadMeter load;
 
     private long maintenanceRequests;
 
     DataRequests(
-            String self,
             LocalSlots storage,
-            ClusterLinks cluster,
             RequestAdmission admission,
             HeldSlots held,
             Forwarder forwarder,
             OrderedRequests ordered,
+            SlotRequests slots,
             PrimaryExecutor executor,
-            ReplicaReads replicaReads,
             CommandSplitter splitter,
             CombinedAttempts combined,
-            Redirects redirects,
-            WaitTimeouts waitTimeouts,
             LoadMeter load) {
-        this.self = self;
         this.roles = storage.roles();
-        this.views = cluster.views();
-        this.peers = cluster.peers();
         this.admission = admission;
-
         this.arrivals = new PrefetchBatch(roles, storage.rows());
         this.held = held;
         this.forwarder = forwarder;
         this.ordered = ordered;
+        this.slots = slots;
         this.executor = executor;
-        this.replicaReads = replicaReads;
         this.splitter = splitter;
         this.combined = combined;
-        this.redirects = redirects;
-        this.waitTimeouts = waitTimeouts;
         this.load = load;
-        this.propagatedTerms = executor.propagatedTerms();
-    }
-
-    void onCrossSlot(Consumer<Operation> receiver) {
-        crossSlot = receiver;
     }
 
     /** @param forwarded null unless another node has sent the request */
@@ -131,7 +97,7 @@ public final class DataRequests implements LongOperations.Listener {
         DataRequest request = operation.request();
         if (request.isCrossSlot() && !request.isOrdered()) {
             routeArrivals(now);
-            crossSlot.accept(operation);
+            slots.add(now, operation);
             return;
         }
         if (request.isPerPrimary()) {
@@ -141,8 +107,7 @@ public final class DataRequests implements LongOperations.Listener {
         if (!operation.isForwarded()) {
             combined.handOver(operation.slot(), operation.connection());
             if (request.isOrdered() && !request.isCrossSlot()) {
-                long connection = operation.connection();
-                load.countOrdered(connection, operation.slot(), ordered.newestOpenSlot(connection));
+                load.countOrdered(operation, ordered.newestOpenSlot(operation.connection()));
             }
         }
         // Only simple requests are batched. Others may take long or get an immediate reply, which
@@ -150,7 +115,9 @@ public final class DataRequests implements LongOperations.Listener {
         boolean canBatch = operation.level() == Level.QUORUM
                 && (request.action() instanceof CommandAction command
                         ? command.keyCount() <= WriteGroups.KEYS_MAX
-                        : operation.verb() == Verb.GET || operation.verb() == Verb.PUT);
+                        : request.isRun()
+                                || operation.verb() == Verb.GET
+                                || operation.verb() == Verb.PUT);
         if (!arrivals.add(operation) || !canBatch) {
             routeArrivals(now);
         }
@@ -180,28 +147,19 @@ public final class DataRequests implements LongOperations.Listener {
         }
     }
 
-    /** Routes a request behind those that wait for its destination. */
-    void dispatch(long now, Operation operation) {
+    private void dispatch(long now, Operation operation) {
         if (operation.request().isOrdered()) {
             ordered.add(now, operation);
-        } else if (operation.request().isCrossSlot()) {
-            crossSlot.accept(operation);
-        } else if (held.isHeld(operation.slot())) {
-            held.add(now, operation);
         } else {
-            route(now, operation);
+            slots.add(now, operation);
         }
-    }
-
-    private @Nullable Assignment assignmentOf(int slot) {
-        return views.accepting() ? views.view().assignment(slot) : null;
     }
 
     /** Returns how many of the writes were executed. Those of this node's clients may have been replaced by their attempts. */
     private int executeGroup(long now, List<Operation> group) {
         int slot = group.get(0).slot();
         PrimaryRole role = roles.of(slot);
-        Assignment assignment = assignmentOf(slot);
+        Assignment assignment = slots.assignmentOf(slot);
         if (role == null
                 || assignment == null
                 || held.isHeld(slot)
@@ -216,125 +174,8 @@ public final class DataRequests implements LongOperations.Listener {
                     write.isForwarded() ? write : forwarder.sendLocally(now, write, assignment));
             executed = executor.executeGroup(now, group, role);
         }
-        load.countRequests(slot, executed);
+        group.subList(0, executed).forEach(load::countRequests);
         return executed;
-    }
-
-    private void route(long now, Operation operation) {
-        Assignment assignment = assignmentOf(operation.slot());
-        if (assignment == null) {
-            held.add(now, operation);
-            return;
-        }
-        boolean readsChunk = operation.request().readsChunk();
-        if (readsChunk && assignment.primary().equals(self)) {
-            executor.readChunk(now, operation);
-            return;
-        }
-        if (operation.level() == Level.ONE
-                && !readsChunk
-                && !operation.isWrite()
-                && replicaReads.tryRead(now, operation, assignment)) {
-            return;
-        }
-        if (operation.isForwarded()) {
-            serve(now, operation, assignment);
-        } else {
-            send(now, operation, assignment);
-        }
-    }
-
-    /** Sends the request of a client to the primary, or redirects the client there. It waits while the primary is unreachable. */
-    private void send(long now, Operation operation, Assignment assignment) {
-        if (forwarder.mustWait(operation, assignment) || held.isBlocked(operation.slot())) {
-            held.add(now, operation);
-        } else if (Forwarder.hasLeftSlot(operation)) {
-            forwarder.awaitTransaction(operation);
-            crossSlot.accept(operation);
-        } else if (assignment.primary().equals(self)) {
-            serve(now, forwarder.sendLocally(now, operation, assignment), assignment);
-        } else {
-            Peer primary = peers.servingPrimaryOf(assignment);
-            if (primary == null) {
-                held.addBlocking(now, operation);
-            } else if (redirects.canRedirect(operation, assignment)
-                    && propagatedTerms.hasPropagated(now, assignment.term())) {
-                redirects.redirect(operation, assignment);
-            } else {
-                forwarder.send(now, operation, assignment, primary);
-            }
-        }
-    }
-
-    /**
-     * Handles a request that was sent to this node as the primary. It is not forwarded again (rule E7). If it must return, it
-     * does not queue behind others, because its node holds back later requests until it has the reply.
-     */
-    private void serve(long now, Operation operation, Assignment assignment) {
-        PrimaryRole role = roles.of(operation.slot());
-        boolean isPrimary = role != null || assignment.primary().equals(self);
-        Attempt attempt = operation.attempt();
-        boolean needsView = attempt == null
-                ? !isPrimary && views.needsEpoch(operation.epoch())
-                : attempt.term() > assignment.term();
-        if (!needsView && (!isPrimary || executor.mustReturn(operation, assignment.term()))) {
-            redirects.redirect(operation, assignment);
-        } else if (needsView
-                || role == null
-                || held.isBlocked(operation.slot())
-                || executor.mustWait(now, operation, role)) {
-            held.addBlocking(now, operation);
-        } else {
-            load.countRequests(operation.slot(), 1);
-            executor.execute(now, operation, role);
-        }
-    }
-
-    /**
-     * Holds back client writes that arrive from now on (rule B3). Reads continue, unless they would overtake a held
-     * write.
-     */
-    void holdWrites() {
-        executor.holdWrites(true);
-    }
-
-    void resumeWrites(long now) {
-        executor.holdWrites(false);
-        retryWaiting(now);
-    }
-
-    /** Holds back the writes for which the condition is true; none for null. Call {@link #retryWaiting} after relaxing it. */
-    public void throttleWrites(@Nullable Predicate<Operation> mustWait) {
-        executor.throttleWrites(mustWait);
-    }
-
-    public boolean writesHeld() {
-        return executor.writesHeld();
-    }
-
-    /** Starts serving these slots, including the writes in flight that they inherited from the previous term. */
-    public void startServing(long now, List<PrimaryRole> serving) {
-        for (PrimaryRole role : serving) {
-            if (role.oldestInheritedWriteAt() != Long.MAX_VALUE) {
-                held.recordWait(now - role.oldestInheritedWriteAt());
-            }
-        }
-        retryWaiting(now);
-    }
-
-    void viewAdopted(long now) {
-        propagatedTerms.adopted(now, views.epoch());
-        retryWaiting(now);
-    }
-
-    @Override
-    public void restart(long now, Operation operation) {
-        held.addFirst(now, new ArrayDeque<>(List.of(operation)));
-    }
-
-    @Override
-    public void slotUnlocked(long now) {
-        retryWaiting(now);
     }
 
     /**
@@ -345,35 +186,6 @@ public final class DataRequests implements LongOperations.Listener {
         ordered.abandon(connection);
         combined.handOverAll(connection);
         forwarder.abandon(connection);
-        held.remove(connection).forEach(operation -> waitTimeouts.fail(lastRetryAt, operation));
-    }
-
-    /** Sets the work that comes first in a slot that has been unlocked. */
-    public void beforeRetry(LongConsumer action) {
-        beforeRetry = action;
-    }
-
-    /** Retries all waiting requests. */
-    public void retryWaiting(long now) {
-        beforeRetry.accept(now);
-        forwarder.takeRetries(now, retries -> held.addFirst(lastRetryAt, retries));
-        long elapsedNanos = now - lastRetryAt;
-        lastRetryAt = now;
-        held.retry(now, waiting -> {
-            Operation operation =
-                    waitsForLongWork(now, waiting) ? waiting.extendedBy(elapsedNanos) : waiting;
-            if (operation.deadline() > now) {
-                route(now, operation);
-            } else {
-                waitTimeouts.fail(now, operation);
-            }
-        });
-    }
-
-    /** Such a wait does not count toward the default timeout, which is meant for faults. */
-    private boolean waitsForLongWork(long now, Operation operation) {
-        return now - operation.arrivedAt() > SHORT_WAIT_NANOS
-                && (waitTimeouts.isEvaluating(operation.slot())
-                        || forwarder.awaitsTransaction(operation.slot()));
+        slots.abandon(connection);
     }
 }

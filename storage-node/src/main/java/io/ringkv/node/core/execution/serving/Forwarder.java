@@ -394,7 +394,9 @@ final class Forwarder {
                 retry(GroupExecutor.withNeededScope(operation, reply));
             } else if (reply.isError(ErrorCode.TERM_ENDED)) {
                 retryIfSafe(reply);
-            } else if (reply.isError(ErrorCode.CROSS_SLOT) && state.number() != 0) {
+            } else if (reply.isError(ErrorCode.CROSS_SLOT)
+                    && state.number() != 0
+                    && !operation.request().isRun()) {
                 pipeline.leftSlotAt = position;
                 retry(operation.with(operation.request().with(Route.Scope.CROSS_SLOT)));
             } else {

@@ -1,7 +1,9 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.model.Route;
@@ -16,7 +18,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * Executes ordered requests on the primary of the consistency group. Nothing waits here: a request is executed at once, or
+ * Executes ordered requests on the primary of the consistency group, or of one of databases 1-15. Nothing waits here: a request is executed at once, or
  * returns to its client's node without any effect. So a busy slot holds up only the connections that need it.
  */
 final class GroupExecutor {
@@ -48,19 +50,26 @@ final class GroupExecutor {
         this.load = load;
     }
 
-    /** Handles an attempt that the client's node can retry. */
+    /** Handles an attempt that the client's node can retry. If it returns, it says which scope its evaluation has shown it to need. */
     void serve(long now, Operation operation) {
-        if (!tryExecute(now, operation)) {
-            replies.complete(operation, RETURNED);
+        Outcome outcome = execute(now, operation);
+        if (outcome != Outcome.DONE) {
+            replies.complete(
+                    operation,
+                    RETURNED.with(SCOPE_FIELD, scopeFor(outcome, operation).name()));
         }
     }
 
-    /** Returns such a request after its evaluation has shown which scope it needs. */
-    void sendBack(Operation operation, Route.Scope needed) {
-        replies.complete(operation, RETURNED.with(SCOPE_FIELD, needed.name()));
+    static Route.Scope scopeFor(Outcome outcome, Operation operation) {
+        return switch (outcome) {
+            case NEEDS_TIME -> Route.Scope.BACKGROUND;
+            case NEEDS_SLOTS -> Route.Scope.CROSS_SLOT;
+            case NEEDS_SLOTS_AND_TIME -> Route.Scope.CROSS_SLOT_BACKGROUND;
+            case DONE, NOT_NOW, NEEDS_SPLIT -> operation.request().route().scope();
+        };
     }
 
-    /** On the client's node: applies what {@link #sendBack} has said, if the reply is from there. */
+    /** On the client's node: applies what {@link #serve} has said, if the reply is from there. */
     static Operation withNeededScope(Operation operation, Reply notPrimary) {
         String scope = notPrimary.field(SCOPE_FIELD);
         return scope == null
@@ -68,7 +77,7 @@ final class GroupExecutor {
                 : operation.with(operation.request().with(Route.Scope.valueOf(scope)));
     }
 
-    boolean tryExecute(long now, Operation operation) {
+    Outcome execute(long now, Operation operation) {
         PrimaryRole role = storage.roles().of(operation.slot());
         if (role == null
                 || !isOpen(role)
@@ -76,12 +85,13 @@ final class GroupExecutor {
                 || !canLogEarlierReplies(operation, role)
                 || executor.mustReturn(operation, role.term())
                 || executor.mustWait(now, operation, role)) {
-            return false;
+            return Outcome.NOT_NOW;
         }
-
-        load.countRequests(operation.slot(), 1);
-        executor.execute(now, operation, role);
-        return true;
+        Outcome outcome = executor.execute(now, operation, role);
+        if (outcome == Outcome.DONE) {
+            load.countRequests(operation);
+        }
+        return outcome;
     }
 
     /**
@@ -117,7 +127,9 @@ final class GroupExecutor {
     }
 
     private boolean isOpen(PrimaryRole role) {
-        return views.hasConsistencyGroup() && role.active() && !held.isHeld(role.slotNumber());
+        return views.hasOnePrimary(role.slotNumber())
+                && role.active()
+                && !held.isHeld(role.slotNumber());
     }
 
     /** Replicating a reply appends a record to its slot, which would restart whatever has locked that. */
@@ -132,7 +144,10 @@ final class GroupExecutor {
 
     private boolean acceptsRecords(int slot) {
         PrimaryRole role = storage.roles().of(slot);
-        return role != null && role.group() != null && role.serves() && !executor.isLocked(role);
+        return role != null
+                && (role.group() != null || slot >= Slots.COUNT)
+                && role.serves()
+                && !executor.isLocked(role);
     }
 
     /**

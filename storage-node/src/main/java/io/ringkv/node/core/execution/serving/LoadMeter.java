@@ -2,6 +2,8 @@ package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.cluster.ShardLoad;
+import io.ringkv.node.core.request.model.RunAction;
+import io.ringkv.node.core.request.pending.Operation;
 
 import java.util.function.LongSupplier;
 
@@ -30,6 +32,22 @@ public final class LoadMeter {
         transactions += slot < Slots.COUNT ? 1 : 0;
     }
 
+    /** Like {@link #countOrdered(long, int, int)}. In a run, a command on several slots counts once. */
+    void countOrdered(Operation operation, int openSlot) {
+        if (!(operation.action() instanceof RunAction run)) {
+            countOrdered(operation.connection(), operation.slot(), openSlot);
+            return;
+        }
+        int key = 0;
+        for (int i = 0; i < run.commands().size(); i++) {
+            long before = transactions;
+            for (int end = key + run.commands().get(i).keys().size(); key < end; key++) {
+                countOrdered(operation.connection(), run.hashedKeys().slot(key), openSlot);
+            }
+            transactions = Math.min(transactions, before + 1);
+        }
+    }
+
     /**
      * Counts an ordered request as a transaction if it follows one for another slot in its pipeline, because it would have
      * to wait for that one while database 0 is spread. Call it on the client's node.
@@ -54,6 +72,10 @@ public final class LoadMeter {
     /** Counts on the primary. */
     void countRequests(int slot, int count) {
         otherRequests += slot < Slots.COUNT ? count : 0;
+    }
+
+    void countRequests(Operation executed) {
+        countRequests(executed.slot(), executed.commandCount());
     }
 
     void tick(long now) {

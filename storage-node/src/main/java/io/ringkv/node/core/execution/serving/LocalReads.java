@@ -7,6 +7,7 @@ import io.ringkv.node.core.execution.buffer.ReadReply;
 import io.ringkv.node.core.execution.buffer.WatchPosition;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.write.Committer;
+import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
@@ -94,7 +95,7 @@ final class LocalReads {
     }
 
     /** Reads the newest state. The reply waits for its read confirmation, because this node may have been replaced. */
-    void readAsPrimary(long now, Operation operation, PrimaryRole role) {
+    Outcome readAsPrimary(long now, Operation operation, PrimaryRole role) {
         Row row = readRow(now, role, operation.key(), needOf(operation));
         if (operation.level() == Level.ALL) {
             readRepairQueue.request(operation.slot());
@@ -102,13 +103,14 @@ final class LocalReads {
         if (operation.verb() == Verb.WATCH) {
             watch(operation, role, row);
         } else if (needsEvaluator(operation, row)) {
-            writes.commands.execute(now, operation, role, row);
+            return writes.commands.execute(now, operation, role, row);
         } else {
             Reply reply = readReply(now, operation, row);
             if (!replies.refuseIfCannotHold(operation, reply.blockBytes())) {
                 reads.add(operation, role, Committer.sequenceToAwait(role, row), reply);
             }
         }
+        return Outcome.DONE;
     }
 
     /** A command loads the value later if it needs it. */

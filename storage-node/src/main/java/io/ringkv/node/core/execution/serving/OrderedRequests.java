@@ -7,19 +7,24 @@ import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,13 +32,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 
 /**
  * Makes the ordered requests of each client of this node take effect in their order, in any placement. A connection has
  * requests in flight to one destination only: the consistency group, one slot, or the transaction manager (rule O2). A
  * request that the group returns goes to its slot or to the manager instead, where it can wait. The admission of requests
  * bounds the queues.
+ *
+ * <p>Each of databases 1-15 is a single slot, and so counts as a group of its own here.
  */
 final class OrderedRequests {
     // The destinations besides the slots
@@ -42,6 +49,9 @@ final class OrderedRequests {
 
     /** The manager, for a {@link PipelineBatch}. Nothing follows that, because its requests may return. */
     private static final int BATCH = -3;
+
+    /** The first slot of a run that may have been executed. Nothing follows that either, because the run may be split afterwards (rule O8). */
+    private static final int LOOKUP = -4;
 
     /** Each request may use a time slice, and other connections should not wait for a whole pipeline. */
     private static final int REQUESTS_PER_TURN = 64;
@@ -76,6 +86,9 @@ final class OrderedRequests {
         boolean hasProgressed;
         boolean isAbandoned;
 
+        /** How many of the waiting requests must be sent as one batch. */
+        int batchSize;
+
         /** Set once a batch has timed out. */
         boolean lacksManager;
 
@@ -92,13 +105,50 @@ final class OrderedRequests {
         }
 
         Operation track(Operation operation) {
-            open++;
-            newestSlot = operation.slot();
             long sequence = operation.sequence();
-            return operation.replyingTo(reply -> complete(sequence, reply));
+            return track(operation, reply -> replies.send(connection, sequence, reply));
         }
 
-        private void complete(long sequence, Reply reply) {
+        private Operation track(Operation operation, Consumer<Reply> receiver) {
+            open++;
+            newestSlot = operation.slot();
+            return operation.replyingTo(reply -> complete(reply, receiver));
+        }
+
+        /** Returns the commands of a run that has had no effect, and is neither counted nor tracked, as requests of their own. */
+        List<Operation> split(Operation run) {
+            RunAction action = (RunAction) run.action();
+            PartReplies all = new PartReplies(
+                    run.commandCount(),
+                    replies,
+                    each -> replies.send(
+                            connection,
+                            run.sequence(),
+                            Reply.ok()
+                                    .withItems(each.stream()
+                                            .map(reply -> new Item(reply.line()))
+                                            .toList())));
+            List<Operation> parts = new ArrayList<>(run.commandCount());
+            for (int i = 0; i < run.commandCount(); i++) {
+                Operation part = track(
+                        run.partOfRun(i, action.requestOf(i), requestTimeoutNanos),
+                        all.receiver(i));
+                replies.count(part);
+                parts.add(part);
+            }
+            return parts;
+        }
+
+        /** Puts the commands of a tracked run in its place, ahead of all waiting requests. */
+        void requeueSplit(Operation run) {
+            open--;
+            List<Operation> parts = split(run);
+            for (int i = parts.size() - 1; i >= 0; i--) {
+                waiting.addFirst(parts.get(i));
+            }
+        }
+
+        private void complete(Reply reply, Consumer<Reply> receiver) {
             boolean isFault = reply.isError() && reply.errorClass() != ErrorClass.FATAL;
             hasProgressed |= !isFault;
             dropsRequests |= isFault && isAbandoned;
@@ -108,7 +158,7 @@ final class OrderedRequests {
             } else if (inFlight() == 0) {
                 ready.add(this);
             }
-            replies.send(connection, sequence, reply);
+            receiver.accept(reply);
         }
 
         void sendsTo(int next) {
@@ -129,6 +179,7 @@ final class OrderedRequests {
 
         boolean maySendTo(int next) {
             boolean isSame = next == destination
+                    && (next != LOOKUP || !rules.isEnabled(Rule.O8))
                     && (next != GROUP
                             || epoch == views.epoch()
                                     && inFlight() < window
@@ -139,18 +190,18 @@ final class OrderedRequests {
 
     private final String self;
     private final Rules rules;
+    private final long requestTimeoutNanos;
     private final DurableView views;
     private final Peers peers;
     private final Forwarder forwarder;
     private final Network network;
     private final GroupExecutor localGroup;
+    private final SlotRequests slots;
     private final OperationReplies replies;
     private final Map<Long, Pipeline> pipelines = new LinkedHashMap<>();
 
     /** The pipelines that can send more. Replies only add to this set, because they arrive in the middle of other work. */
     private final Set<Pipeline> ready = new LinkedHashSet<>();
-
-    private ObjLongConsumer<Operation> route = (operation, now) -> {};
 
     OrderedRequests(
             NodeConfig config,
@@ -158,9 +209,12 @@ final class OrderedRequests {
             Forwarder forwarder,
             Network network,
             GroupExecutor localGroup,
+            SlotRequests slots,
             OperationReplies replies) {
+        this.slots = slots;
         this.self = config.id();
         this.rules = config.rules();
+        this.requestTimeoutNanos = config.timing().requestTimeoutNanos();
         this.views = cluster.views();
         this.peers = cluster.peers();
         this.forwarder = forwarder;
@@ -169,25 +223,39 @@ final class OrderedRequests {
         this.replies = replies;
     }
 
-    /** Sets the route to a slot or to the manager, which takes an operation and the time. */
-    void routeOutsideGroupWith(ObjLongConsumer<Operation> action) {
-        route = action;
-    }
-
     /** A request that the only replica of the group executes at once cannot be retried or overtaken, and so needs no pipeline. */
     void add(long now, Operation operation) {
         if (operation.isForwarded()) {
             localGroup.serve(now, operation);
-        } else if (!needsNoPipeline(operation) || !localGroup.tryExecute(now, operation)) {
+        } else if (mustSplit(operation)) {
             Pipeline pipeline = pipelineOf(operation);
-            pipeline.waiting.add(pipeline.track(operation));
-            send(now, pipeline, 1);
+            replies.uncount(operation);
+            pipeline.waiting.addAll(pipeline.split(operation));
+            send(now, pipeline, operation.commandCount());
+        } else {
+            Outcome outcome = needsNoPipeline(operation)
+                    ? localGroup.execute(now, operation)
+                    : Outcome.NOT_NOW;
+            if (outcome == Outcome.NOT_NOW) {
+                Pipeline pipeline = pipelineOf(operation);
+                pipeline.waiting.add(pipeline.track(operation));
+                send(now, pipeline, 1);
+            } else {
+                takeBackUnlessDone(operation, outcome);
+            }
         }
     }
 
     /** See {@link GroupExecutor#executeTogether}. */
     int executeTogether(long now, List<Operation> writes, PrimaryRole role) {
-        for (int i = 0; i < writes.size() && views.hasConsistencyGroup() && canFailOver(); i++) {
+        if (writes.get(0).request().isRun() && !areRunsEnabled()) {
+            return 0;
+        }
+        for (int i = 0;
+                i < writes.size()
+                        && views.hasOnePrimary(role.slotNumber())
+                        && canFailOver(role.slotNumber());
+                i++) {
             Operation write = writes.get(i);
             if (!write.isForwarded()) {
                 Pipeline pipeline = pipelineOf(write);
@@ -212,13 +280,14 @@ final class OrderedRequests {
         return pipeline == null ? -1 : pipeline.newestSlot;
     }
 
-    private boolean canFailOver() {
-        Assignment group = views.view().assignment(Slots.TRANSACTION_LOG);
+    private boolean canFailOver(int slot) {
+        Assignment group =
+                views.view().assignment(slot < Slots.COUNT ? Slots.TRANSACTION_LOG : slot);
         return group != null && group.voters().size() > 1;
     }
 
     private boolean needsNoPipeline(Operation operation) {
-        return !canFailOver()
+        return !canFailOver(operation.slot())
                 && (pipelines.isEmpty() || !pipelines.containsKey(operation.connection()));
     }
 
@@ -228,16 +297,15 @@ final class OrderedRequests {
                 connection -> new Pipeline(operation.arrivedAt(), connection));
     }
 
-    /** Takes back a request that the local group has not executed, with the scope that it needs. */
-    void takeBack(Operation operation, Route.Scope needed) {
-        if (operation.isForwarded()) {
-            localGroup.sendBack(operation, needed);
-            return;
+    /** Takes back a request that the only replica of the group has not executed. */
+    private void takeBackUnlessDone(Operation operation, Outcome outcome) {
+        if (outcome != Outcome.DONE) {
+            Pipeline pipeline = pipelineOf(operation);
+            pipeline.waiting.addFirst(outsideGroup(
+                    operation.onReply() == null ? pipeline.track(operation) : operation,
+                    GroupExecutor.scopeFor(outcome, operation)));
+            ready.add(pipeline);
         }
-        Pipeline pipeline = pipelineOf(operation);
-        pipeline.waiting.addFirst(outsideGroup(
-                operation.onReply() == null ? pipeline.track(operation) : operation, needed));
-        ready.add(pipeline);
     }
 
     private static Operation outsideGroup(Operation operation, Route.Scope scope) {
@@ -272,6 +340,14 @@ final class OrderedRequests {
         pipeline.progressAt = pipeline.hasProgressed ? now : pipeline.progressAt;
         pipeline.hasProgressed = false;
         for (int sent = 0; !pipeline.waiting.isEmpty(); sent++) {
+            if (mustSplit(pipeline.waiting.element())) {
+                Operation run = pipeline.waiting.remove();
+                if (run.retry() != null) {
+                    run.retry().finish();
+                }
+                replies.uncount(run);
+                pipeline.requeueSplit(run);
+            }
             int destination = destinationOf(pipeline.waiting.element());
             if (!pipeline.maySendTo(destination)) {
                 return;
@@ -280,8 +356,7 @@ final class OrderedRequests {
                 ready.add(pipeline);
                 return;
             }
-            PipelineBatch batch =
-                    mayBatch(pipeline) ? PipelineBatch.takeFrom(pipeline.waiting) : null;
+            PipelineBatch batch = takeBatch(pipeline);
             pipeline.sendsTo(batch == null ? destination : BATCH);
             if (batch == null) {
                 sendNow(now, pipeline, pipeline.waiting.remove());
@@ -289,6 +364,25 @@ final class OrderedRequests {
                 sendBatch(now, pipeline, batch);
             }
         }
+    }
+
+    private boolean mustSplit(Operation operation) {
+        return operation.request().isRun()
+                && scopeOf(operation) != Route.Scope.LOOKUP
+                && !(areRunsEnabled() && destinationOf(operation) == GROUP);
+    }
+
+    private boolean areRunsEnabled() {
+        return views.view().format() >= Formats.RUNS;
+    }
+
+    private @Nullable PipelineBatch takeBatch(Pipeline pipeline) {
+        int size = pipeline.batchSize;
+        pipeline.batchSize = 0;
+        if (size > 0) {
+            return PipelineBatch.take(size, pipeline.waiting);
+        }
+        return mayBatch(pipeline) ? PipelineBatch.takeFrom(pipeline.waiting) : null;
     }
 
     /** The replies of the text protocol have versions, which a transaction does not know. */
@@ -321,10 +415,13 @@ final class OrderedRequests {
 
     private int destinationOf(Operation operation) {
         if (operation.request().isOrdered()
-                && views.hasConsistencyGroup()
+                && views.hasOnePrimary(operation.slot())
                 && !operation.action().isLargeForGroup()
                 && isReachable(views.view().assignment(operation.slot()))) {
             return GROUP;
+        }
+        if (operation.request().isRun()) {
+            return LOOKUP;
         }
         return operation.request().isCrossSlot() ? MANAGER : operation.slot();
     }
@@ -345,8 +442,25 @@ final class OrderedRequests {
                     "an earlier command of this connection has failed or taken too long; nothing was applied. See the nodes with: kv status");
         } else if (pipeline.destination == GROUP) {
             sendToGroup(now, pipeline, operation);
+        } else if (pipeline.destination == LOOKUP) {
+            slots.add(now, operation.replyingTo(reply -> lookedUp(pipeline, operation, reply)));
         } else {
-            route.accept(outsideGroup(operation, scopeOf(operation)), now);
+            slots.add(now, outsideGroup(operation, scopeOf(operation)));
+        }
+    }
+
+    /**
+     * The commands of a run that was not executed go to the manager. In the reply cache, their new numbers would tell the retries behind
+     * them that they have been overtaken.
+     */
+    private void lookedUp(Pipeline pipeline, Operation run, Reply reply) {
+        if (reply.isError(ErrorCode.CROSS_SLOT)) {
+            pipeline.requeueSplit(run);
+            pipeline.batchSize = run.commandCount();
+            pipeline.hasProgressed = true;
+            ready.add(pipeline);
+        } else {
+            Objects.requireNonNull(run.onReply()).accept(reply);
         }
     }
 
@@ -355,11 +469,11 @@ final class OrderedRequests {
         if (!assignment.primary().equals(self)) {
             forwarder.send(
                     now, operation, assignment, peers.of(assignment.primary()), pipeline.toGroup());
-        } else if (canFailOver()) {
+        } else if (canFailOver(operation.slot())) {
             localGroup.serve(
                     now, forwarder.sendLocally(now, operation, assignment, pipeline.toGroup()));
-        } else if (!localGroup.tryExecute(now, operation)) {
-            takeBack(operation, scopeOf(operation));
+        } else {
+            takeBackUnlessDone(operation, localGroup.execute(now, operation));
         }
     }
 
@@ -389,8 +503,11 @@ final class OrderedRequests {
     private Operation nextAttempt(Operation returned, boolean isFirst) {
         RetryState state = Objects.requireNonNull(returned.retry());
         if (state.lookupTerm() != 0) {
-            // The manager knows nothing of the first attempt (rule O6).
-            boolean needsLookup = returned.request().isCrossSlot() && rules.isEnabled(Rule.O6);
+            // Neither the manager nor the commands of a split run know of the first attempt (rules
+            // O6 and O7).
+            boolean needsLookup = returned.request().isRun()
+                    ? rules.isEnabled(Rule.O7)
+                    : returned.request().isCrossSlot() && rules.isEnabled(Rule.O6);
             return outsideGroup(returned, needsLookup ? Route.Scope.LOOKUP : scopeOf(returned));
         }
         // Under its old number, the request's successor could take a stale reply for its execution.

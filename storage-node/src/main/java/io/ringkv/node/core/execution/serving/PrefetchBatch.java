@@ -4,6 +4,7 @@ import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.write.WriteGroups;
 import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Rows;
 
@@ -29,6 +30,7 @@ final class PrefetchBatch {
     private int groupSlot = -1;
 
     private int groupMax;
+    private int commands;
 
     PrefetchBatch(RoleTable roles, Rows rows) {
         this.prefetch = new KeyPrefetch(roles, rows);
@@ -37,7 +39,8 @@ final class PrefetchBatch {
     /** Adds an operation. Returns whether the batch has space for another one. */
     boolean add(Operation operation) {
         batch.add(operation);
-        return batch.size() < (operation.slot() == groupSlot ? groupMax : BATCH_MAX);
+        commands += operation.commandCount();
+        return commands < (operation.slot() == groupSlot ? groupMax : BATCH_MAX);
     }
 
     boolean isEmpty() {
@@ -51,7 +54,7 @@ final class PrefetchBatch {
      * @param single takes every other operation
      */
     void drainTo(ToIntFunction<List<Operation>> group, Consumer<Operation> single) {
-        if (batch.size() > 1) {
+        if (commands > 1) {
             prefetch();
         }
         int groupEnd = 0;
@@ -64,17 +67,21 @@ final class PrefetchBatch {
                 single.accept(batch.get(next));
             } else if (executed == batch.size()) {
                 groupSlot = batch.get(0).slot();
-                groupMax = Math.max(BATCH_MAX, Math.min(GROUP_MAX, 2 * executed));
+                groupMax = Math.max(BATCH_MAX, Math.min(GROUP_MAX, 2 * commands));
             }
             next += Math.max(1, executed);
         }
         batch.clear();
+        commands = 0;
     }
 
     private void prefetch() {
         for (int i = 0; i < batch.size(); i++) {
             Operation operation = batch.get(i);
-            if (i == 0 || operation.key().hash() != batch.get(i - 1).key().hash()) {
+            if (operation.action() instanceof RunAction run) {
+                prefetch.addAll(run.hashedKeys(), run.writes() ? Use.WRITE : Use.READ);
+            } else if (i == 0
+                    || operation.key().hash() != batch.get(i - 1).key().hash()) {
                 prefetch.add(
                         operation.slot(),
                         operation.key(),

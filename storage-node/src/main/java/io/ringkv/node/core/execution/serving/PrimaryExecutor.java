@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.serving;
 import io.ringkv.model.cluster.Majority;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Level;
@@ -15,7 +16,6 @@ import io.ringkv.node.core.storage.rows.Rows;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Executes the requests for the slots of which this node is the primary, and says when they must wait instead. */
@@ -106,23 +106,27 @@ final class PrimaryExecutor {
                         || Majority.of(role.assignment().voters(), views.view()::isUp));
     }
 
-    void execute(long now, Operation operation, PrimaryRole role) {
+    Outcome execute(long now, Operation operation, PrimaryRole role) {
         if (gate.replyFromCache(operation, role)) {
-            return;
+            return Outcome.DONE;
         }
         if (operation.request().route().scope() == Route.Scope.LOOKUP) {
-            gate.returnAsTransaction(operation, Objects.requireNonNull(operation.attempt()));
-            return;
+            return Outcome.NEEDS_SLOTS;
+        }
+        if (operation.isWrite()) {
+            rows.flushIfLarge();
+        }
+        if (operation.request().isRun()) {
+            return writes.groups.execute(now, List.of(operation), role) == 1
+                    ? Outcome.DONE
+                    : Outcome.NEEDS_SPLIT;
         }
         if (operation.touchesKeys()) {
             accessTimes.recordAccess(now, operation.key());
         }
-        if (operation.isWrite()) {
-            rows.flushIfLarge();
-            writes.single.execute(now, operation, role);
-        } else {
-            localReads.readAsPrimary(now, operation, role);
-        }
+        return operation.isWrite()
+                ? writes.single.execute(now, operation, role)
+                : localReads.readAsPrimary(now, operation, role);
     }
 
     /** Returns how many of the writes were executed together. */

@@ -121,6 +121,7 @@ final class RequestAdmission {
     private @Nullable Operation withScope(Operation operation) {
         DataRequest request = operation.request();
         if (request.isPerPrimary()
+                || request.isRun()
                 || request.route().scope() == Route.Scope.LOOKUP
                 || request.isCrossSlot() && allowsCrossSlot(operation)) {
             return operation;

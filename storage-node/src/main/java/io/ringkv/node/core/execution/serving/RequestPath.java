@@ -1,7 +1,6 @@
 package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.peer.Handshakes;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
@@ -9,18 +8,12 @@ import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.script.ScriptTable;
 import io.ringkv.node.core.execution.write.WritePath;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
 import io.ringkv.node.core.request.pending.RequestNumbers;
-import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.session.LastCommits;
-
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * Builds and wires the components that a data request passes, and gives them their events. {@code
@@ -29,6 +22,7 @@ import java.util.function.Consumer;
 public final class RequestPath implements StatsSource {
 
     public final DataRequests data;
+    public final SlotRequests slots;
     public final ReadConfirmation reads;
     public final WritePath writes;
     public final ScriptTable scripts;
@@ -42,7 +36,6 @@ public final class RequestPath implements StatsSource {
     private final ReplyCache cache;
     private final RequestNumbers numbers;
     private final AttemptGate gate;
-    private final Handshakes handshakes;
     private final Forwarder forwarder;
     private final OrderedRequests ordered;
     private final LocalReads localReads;
@@ -58,14 +51,13 @@ public final class RequestPath implements StatsSource {
         DurableView views = cluster.views();
         Peers peers = cluster.peers();
         cache = storage.cache();
-        handshakes = cluster.handshakes();
         load = new LoadMeter(ports.network()::cpuNanos);
         ownIds = new OwnRequestIds(cluster.clock(), ports.random(), config.timing());
         numbers = new RequestNumbers(ports.random(), peers, cluster.frames(), cache);
         forwarder = new Forwarder(config.rules(), views, replies, cluster.frames(), numbers);
         gate = new AttemptGate(config.rules(), cluster.handshakes(), cache, replies);
         reads = new ReadConfirmation(
-                peers, handshakes, replies, cache, config, views::epoch, held::restart);
+                peers, cluster.handshakes(), replies, cache, config, views::epoch, held::restart);
         writes = new WritePath(
                 config.bounds(),
                 ports,
@@ -116,23 +108,35 @@ public final class RequestPath implements StatsSource {
                 numbers,
                 new MultiSlotWriter(views, storage, held, executor, gate, reads, replies, load),
                 replies);
+        slots = new SlotRequests(
+                config.id(),
+                storage.roles(),
+                cluster,
+                held,
+                forwarder,
+                executor,
+                gate,
+                writes.longOperations,
+                new ReplicaReads(config, storage, localReads, cluster, replies, held::restart),
+                redirects,
+                new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
+                load);
         ordered = new OrderedRequests(
                 config,
                 cluster,
                 forwarder,
                 ports.network(),
                 new GroupExecutor(views, storage, held, executor, replies, load),
+                slots,
                 replies);
         data = new DataRequests(
-                config.id(),
                 storage,
-                cluster,
                 admission,
                 held,
                 forwarder,
                 ordered,
+                slots,
                 executor,
-                new ReplicaReads(config, storage, localReads, cluster, replies, held::restart),
                 new CommandSplitter(
                         config.id(),
                         cluster,
@@ -144,45 +148,16 @@ public final class RequestPath implements StatsSource {
                         replies,
                         lastCommits),
                 combined,
-                redirects,
-                new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);
-        pauses = new WritePauses(config.rules(), data);
-        ordered.routeOutsideGroupWith((operation, now) -> data.dispatch(now, operation));
-        writes.commands.onLeftGroup(ordered::takeBack);
+        pauses = new WritePauses(config.rules(), slots);
+
         writes.consistencyGroup.onRead(localReads::countRead);
         writes.consistencyGroup.onTransaction(slot -> {
             load.countRequests(slot, -1);
             load.countTransaction(slot);
         });
-        writes.longOperations.setListener(data);
+        writes.longOperations.setListener(slots);
         peers.listen(numbers);
-    }
-
-    /**
-     * Sets the receivers of cross-slot transactions.
-     *
-     * @param leftSlot takes those that turn out to be one on their primary, unless their client's node retries them
-     */
-    public void onTransaction(
-            Consumer<Operation> crossSlot, BiConsumer<Operation, PrimaryRole> leftSlot) {
-        data.onCrossSlot(operation -> {
-            if (handshakes.inboundPeer(operation.connection()) == null) {
-                load.countTransaction(operation.slot());
-            }
-            crossSlot.accept(operation);
-        });
-        writes.commands.onLeftSlot((operation, role) -> {
-            // It counts as a transaction instead.
-            load.countRequests(operation.slot(), -1);
-            Attempt attempt = operation.attempt();
-            if (attempt == null) {
-                load.countTransaction(operation.slot());
-                leftSlot.accept(operation, role);
-            } else {
-                gate.returnAsTransaction(operation, attempt);
-            }
-        });
     }
 
     /** Rejects every request from now on, without executing it, because this node is about to stop. */
@@ -213,7 +188,7 @@ public final class RequestPath implements StatsSource {
         writes.deferred.viewAdopted();
         writes.longOperations.checkPending(now);
         held.requeueRestarted(now);
-        data.viewAdopted(now);
+        slots.viewAdopted(now);
     }
 
     /** Fails the reads and waiting requests that have timed out. */
@@ -224,7 +199,7 @@ public final class RequestPath implements StatsSource {
         load.tick(now);
         cache.tick(now);
         pauses.tick(now);
-        data.retryWaiting(now);
+        slots.retryWaiting(now);
     }
 
     public boolean hasPendingWork() {
@@ -239,7 +214,7 @@ public final class RequestPath implements StatsSource {
         writes.longOperations.stagePages(now);
         if (writes.deferred.applyNext()) {
             intents.retry(now);
-            data.retryWaiting(now);
+            slots.retryWaiting(now);
         }
     }
 
@@ -248,7 +223,7 @@ public final class RequestPath implements StatsSource {
         data.routeArrivals(now);
         ordered.sendReady(now);
         if (forwarder.hasReleasedSlots()) {
-            data.retryWaiting(now);
+            slots.retryWaiting(now);
         }
     }
 

@@ -14,20 +14,20 @@ public final class WritePauses {
     public static final long TIMEOUT_NANOS = 1_000_000_000L;
 
     private final Rules rules;
-    private final DataRequests data;
+    private final SlotRequests slotRequests;
 
     /** When each pause began, by the id of its backup or copy. */
     private final Map<String, Long> starts = new LinkedHashMap<>();
 
-    WritePauses(Rules rules, DataRequests data) {
+    WritePauses(Rules rules, SlotRequests slotRequests) {
         this.rules = rules;
-        this.data = data;
+        this.slotRequests = slotRequests;
     }
 
     public void begin(long now, String id) {
         starts.put(id, now);
         if (rules.isEnabled(Rule.B3)) {
-            data.holdWrites();
+            slotRequests.holdWrites();
         }
     }
 
@@ -37,13 +37,13 @@ public final class WritePauses {
 
     public void end(long now, String id) {
         if (starts.remove(id) != null && starts.isEmpty()) {
-            data.resumeWrites(now);
+            slotRequests.resumeWrites(now);
         }
     }
 
     void tick(long now) {
         if (starts.values().removeIf(start -> now - start >= TIMEOUT_NANOS) && starts.isEmpty()) {
-            data.resumeWrites(now);
+            slotRequests.resumeWrites(now);
         }
     }
 }

@@ -25,16 +25,14 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.StringLimits;
-import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
-/** Runs the {@link CommandEvaluator} on the event loop or in the background, and passes its results to the {@link Committer}. */
+/** Runs the {@link CommandEvaluator} on the event loop, and passes its results and those from the background to the {@link Committer}. */
 public final class CommandRunner {
     /** The reply to a blocked client's pop is also stored and replicated. */
     private static final int COPIES_PER_POP = 8;
@@ -49,13 +47,10 @@ public final class CommandRunner {
 
     private final LargeReplies largeReplies;
     private final CommandEngine engine;
-    private final LongOperations longOperations;
     private final AccessTimes accessTimes;
     private final GroupEvaluator group;
     private final BulkRequests bulkRequests = new BulkRequests();
     private WaiterGate waiterGate = WaiterGate.OPEN;
-    private BiConsumer<Operation, PrimaryRole> onLeftSlot = (operation, role) -> {};
-    private BiConsumer<Operation, Route.Scope> onLeftGroup = (operation, scope) -> {};
 
     CommandRunner(
             Rows rows,
@@ -67,7 +62,6 @@ public final class CommandRunner {
             NodeBounds bounds,
             LargeReplies largeReplies,
             CommandEngine engine,
-            LongOperations longOperations,
             AccessTimes accessTimes,
             GroupEvaluator group) {
         this.group = group;
@@ -80,27 +74,26 @@ public final class CommandRunner {
         this.bounds = bounds;
         this.largeReplies = largeReplies;
         this.engine = engine;
-        this.longOperations = longOperations;
         this.accessTimes = accessTimes;
     }
 
     /**
-     * Evaluates the operation now. If it exceeds its time slice, locks the slot and runs it in the background.
+     * Evaluates the operation within one time slice.
      *
      * @param first the newest row of its first key, which the caller has read already; it may lack its value
      */
-    public void execute(long now, Operation operation, PrimaryRole role, @Nullable Row first) {
+    public Outcome execute(long now, Operation operation, PrimaryRole role, @Nullable Row first) {
         if (operation.request().isOfWaiter()) {
             WaiterGate.Admission admission = waiterGate.admit(now, operation, role);
             if (admission == WaiterGate.Admission.CONFLICT) {
                 finishWithConflict(now, operation, role);
             }
             if (admission != WaiterGate.Admission.RUN) {
-                return;
+                return Outcome.DONE;
             }
         }
         long nowMs = clock.millis(now);
-        NewestRows newest = new LocalRows(rows, operation.slot()) {
+        NewestRows newest = new RowsWithUsage(rows, operation.slot(), accessTimes, now) {
             @Override
             public @Nullable Row find(Key key) {
                 boolean mayReadPart = !operation.isWrite() && key.equals(operation.key());
@@ -112,11 +105,6 @@ public final class CommandRunner {
             @Override
             public @Nullable Row findMetadata(Key key) {
                 return key.equals(operation.key()) ? first : super.findMetadata(key);
-            }
-
-            @Override
-            public KeyUsage usageOf(Key key) {
-                return accessTimes.usageOf(now, operation.slot(), key);
             }
         };
         if (!isKnownToBeLong(now, operation)) {
@@ -130,20 +118,13 @@ public final class CommandRunner {
                     : evaluateNow(operation, operationRows);
             if (decision != null
                     && (decision.isRefused() || engine.libraryDraft().tryKeep())) {
-                finish(now, operation, role, decision);
-                return;
+                return finish(now, operation, role, decision);
             }
             bulkRequests.wasTooLong(now, operation);
         }
-        if (operation.request().isOrdered()) {
-            onLeftGroup.accept(
-                    operation,
-                    operation.request().isCrossSlot()
-                            ? Route.Scope.CROSS_SLOT_BACKGROUND
-                            : Route.Scope.BACKGROUND);
-        } else {
-            longOperations.lock(now, operation, role);
-        }
+        return operation.request().isCrossSlot()
+                ? Outcome.NEEDS_SLOTS_AND_TIME
+                : Outcome.NEEDS_TIME;
     }
 
     /** A blocked client's attempt is not ordered, because it has a request id, and may wait for its first slot. */
@@ -181,7 +162,7 @@ public final class CommandRunner {
     }
 
     private void finishWithConflict(long now, Operation attempt, PrimaryRole role) {
-        finish(
+        commit(
                 now,
                 attempt,
                 role,
@@ -191,16 +172,6 @@ public final class CommandRunner {
     boolean isKnownToBeLong(long now, Operation operation) {
         return operation.request().route().scope() == Route.Scope.BACKGROUND
                 || bulkRequests.isTooLong(now, operation);
-    }
-
-    /** Sets the action for an operation that the consistency group cannot finish at once, with the scope that it needs. */
-    public void onLeftGroup(BiConsumer<Operation, Route.Scope> action) {
-        onLeftGroup = action;
-    }
-
-    /** Sets the action for an operation that turns out to need another slot than that of its first key. */
-    public void onLeftSlot(BiConsumer<Operation, PrimaryRole> action) {
-        onLeftSlot = action;
     }
 
     boolean mayLeaveSlot(Operation operation) {
@@ -225,7 +196,7 @@ public final class CommandRunner {
 
     /** Returns the rows of a slot for a short read outside of an operation. */
     public OperationRows peek(long now, PrimaryRole role) {
-        return newRows(SlotLogPosition.of(role), clock.millis(now));
+        return newRows(now, SlotLogPosition.of(role));
     }
 
     /** Returns the newest row of a key, which may be a tombstone. */
@@ -233,8 +204,11 @@ public final class CommandRunner {
         return rows.find(slot, key);
     }
 
-    private OperationRows newRows(SlotLogPosition position, long nowMs) {
-        return newRows(new LocalRows(rows, position.slot()), position, nowMs);
+    private OperationRows newRows(long now, SlotLogPosition position) {
+        return newRows(
+                new RowsWithUsage(rows, position.slot(), accessTimes, now),
+                position,
+                clock.millis(now));
     }
 
     private OperationRows newRows(NewestRows newest, SlotLogPosition position, long nowMs) {
@@ -268,31 +242,28 @@ public final class CommandRunner {
     public @Nullable Reply readReplica(long now, Operation operation, Rules rules) {
         CommandEvaluator.Decision decision = evaluateNow(
                 operation,
-                newRows(
-                        new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules),
-                        clock.millis(now)));
+                newRows(now, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules)));
         return decision == null || decision.hasLeftSlot() ? null : decision.reply();
     }
 
-    private void finish(
+    private Outcome finish(
             long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
-        if (decision.hasLeftSlot() && operation.request().isOrdered()) {
-            onLeftGroup.accept(
-                    operation,
-                    decision.reply().equals(CommandEvaluator.LONG_IN_SEVERAL_SLOTS)
-                            ? Route.Scope.CROSS_SLOT_BACKGROUND
-                            : Route.Scope.CROSS_SLOT);
-            return;
+        if (!decision.hasLeftSlot()) {
+            commit(now, operation, role, decision);
+            return Outcome.DONE;
         }
-        if (decision.hasLeftSlot() && waitsInSeveralSlots(operation)) {
+        if (waitsInSeveralSlots(operation)) {
             // Its node then tries the keys one by one.
             finishWithConflict(now, operation, role);
-            return;
+            return Outcome.DONE;
         }
-        if (decision.hasLeftSlot()) {
-            onLeftSlot.accept(operation, role);
-            return;
-        }
+        return decision.reply().equals(CommandEvaluator.LONG_IN_SEVERAL_SLOTS)
+                ? Outcome.NEEDS_SLOTS_AND_TIME
+                : Outcome.NEEDS_SLOTS;
+    }
+
+    private void commit(
+            long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
         long replyBytes = decision.reply().blockBytes();
         boolean isLargePop = replyBytes > MemoryBudget.SMALL_BYTES
                 && operation.isWrite()
@@ -333,10 +304,10 @@ public final class CommandRunner {
      * Writes the result of an operation that was evaluated in the background, unless the slot can no longer accept the
      * write.
      */
-    public void writeIfPossible(
+    Outcome writeIfPossible(
             long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
-        if (!operation.isWrite() || committer.admit(now, operation, role)) {
-            finish(now, operation, role, decision);
-        }
+        return !operation.isWrite() || committer.admit(now, operation, role)
+                ? finish(now, operation, role, decision)
+                : Outcome.DONE;
     }
 }

@@ -17,6 +17,7 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Condition;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Level;
+import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -92,6 +93,20 @@ public final class Committer {
     /** Whether any writes would be admitted as one group. Notifications are derived from the rows that each one replaces. */
     boolean admitsGroup(long now, PrimaryRole role) {
         return messages.keyEvents().isEmpty() && admission.admitsAnyWrite(now, role);
+    }
+
+    boolean admitsReadGroup() {
+        return replies.canHold(WriteGroups.BYTES_MAX);
+    }
+
+    /** Whether an admitted group may write these slots of the consistency group too, which have the same replicas. */
+    boolean admitsFurtherSlots(List<SlotBuffer> slots) {
+        for (int i = 0; i < slots.size(); i++) {
+            if (!admission.hasSpaceForIds(slots.get(i).role())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether a group may store the result of this write, after as many others. */
@@ -554,7 +569,7 @@ public final class Committer {
 
     /** Has the reply sent once enough replicas have the entry, which must have all its records. */
     private void replyOnCommit(LogEntry entry, Operation write, Version version, Reply reply) {
-        count++;
+        count += write.action() instanceof RunAction run ? run.writeCount() : 1;
         Attempt attempt = write.attempt();
         if (attempt != null) {
             replyCache.addLogged(attempt, write.slot(), write.request().isOrdered(), reply, entry);

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.execution.write;
 
-import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.Audience;
@@ -16,6 +15,7 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.AccessTimes;
@@ -24,7 +24,6 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Declaration;
-import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.script.StoppedException;
 
@@ -74,20 +73,26 @@ public final class GroupEvaluator {
 
     /** Whether the request runs in the group, and may need more than its first slot. */
     static boolean accepts(DataRequest request) {
-        return request.isOrdered() && (request.isCrossSlot() || request.action().hasScript());
+        return request.isOrdered()
+                && request.database() == 0
+                && (request.isCrossSlot() || request.action().hasScript());
     }
 
     /** Returns null if the operation exceeds its time slice within its first slot. */
     CommandEvaluator.@Nullable Decision evaluate(
             long now, Operation operation, OperationRows firstRows) {
-        if (operation.action() instanceof CommandAction command) {
-            prefetch(command);
-        }
+        HashedKeys keys = operation.action() instanceof CommandAction command
+                ? prefetch(command)
+                : HashedKeys.NONE;
         engine.libraryDraft().discard();
         TimeSliceBudget budget = new TimeSliceBudget();
         BooleanSupplier isExhausted = budget::isExhausted;
         RowKeyStore first = new RowKeyStore(firstRows, isExhausted, operation.seed());
         GroupStore store = newStore(now, operation, first, isExhausted);
+        store.expect(keys, 0, keys.size());
+        store.countReads(
+                operation.isWrite() ? 0 : operation.action().keyCount() - 1,
+                operation.key().bytes());
         try {
             Reply reply = CommandEvaluator.evaluate(operation.request(), store, engine, budget);
             boolean isMarked = !reply.isError() && crossesSlots(operation, store);
@@ -114,19 +119,23 @@ public final class GroupEvaluator {
     GroupStore newStore(
             long now, Operation operation, RowKeyStore first, BooleanSupplier isExhausted) {
         return new GroupStore(
-                first, new OtherSlots(now, operation, first), isExhausted, operation.seed());
+                first,
+                new OtherSlots(now, operation, first),
+                isExhausted,
+                operation.seed(),
+                operation.isWrite());
     }
 
-    private void prefetch(CommandAction command) {
+    private HashedKeys prefetch(CommandAction command) {
         List<byte[]> names = command.keys();
+        HashedKeys keys =
+                new HashedKeys(0, names.subList(0, Math.min(KeyPrefetch.KEYS_MAX, names.size())));
         // A delete often finds nothing to write.
         boolean writes =
                 command.writes() && command.args().command().merge() != Declaration.Merge.SUM;
-        for (int i = 0; i < Math.min(KeyPrefetch.KEYS_MAX, names.size()); i++) {
-            int slot = Slots.of(names.get(i));
-            prefetch.add(slot, new Key(slot, names.get(i)), writes ? Use.WRITE : Use.READ);
-        }
+        prefetch.addAll(keys, writes ? Use.WRITE : Use.READ);
         prefetch.run();
+        return keys;
     }
 
     private static boolean crossesSlots(Operation operation, GroupStore store) {
@@ -138,7 +147,7 @@ public final class GroupEvaluator {
         onTransaction = action;
     }
 
-    /** Sets the action for each key that a read uses outside of its first slot. It gets whether the key exists. */
+    /** Sets the action for each key that a read uses, unless it was counted on its arrival. It gets whether the key exists. */
     public void onRead(Consumer<Boolean> action) {
         onRead = action;
     }
@@ -146,8 +155,11 @@ public final class GroupEvaluator {
     private final class OtherSlots implements GroupStore.Source {
         private final long now;
         private final RowKeyStore first;
-        private final boolean isRead;
+        private final boolean writes;
         private final boolean touchesKeys;
+
+        /** Nothing has been read for a run before its evaluation, and it records its accesses itself. */
+        private final boolean isRun;
 
         /** The number of declared keys is bounded already, so those in memory cost only their bytes. */
         private int freeRows;
@@ -162,8 +174,9 @@ public final class GroupEvaluator {
             this.now = now;
             this.first = first;
             this.freeRows = operation.action().keyCount();
-            this.isRead = !operation.isWrite();
-            this.touchesKeys = operation.touchesKeys();
+            this.writes = operation.isWrite();
+            this.isRun = operation.request().isRun();
+            this.touchesKeys = operation.touchesKeys() && !isRun;
         }
 
         private @Nullable PrimaryRole roleUnlessBusy(int slot) {
@@ -183,24 +196,20 @@ public final class GroupEvaluator {
          */
         @Override
         public @Nullable Row readUnbuffered(
-                int slot, byte[] name, boolean hasBuffer, Rows.Need need) {
-            PrimaryRole role =
-                    hasBuffer && !isRead || slot == first.slot() || PageKeys.isReserved(name)
-                            ? null
-                            : roleUnlessBusy(slot);
+                int slot, Key key, boolean hasBuffer, boolean mayChange, Rows.Need need) {
+            PrimaryRole role = hasBuffer && writes
+                            || slot == first.slot() && !isRun
+                            || PageKeys.isReserved(key.bytes())
+                    ? null
+                    : roleUnlessBusy(slot);
             if (role == null) {
                 return null;
             }
-            Key key = new Key(slot, name);
             lastRow = charged(rows.find(slot, key, need));
             lastKey = key;
             Row row = Objects.requireNonNullElse(lastRow, ABSENT);
-            boolean hasExpired = row.hasExpiredAt(first.nowMs());
-            if (isRead) {
-                onRead.accept(row.holdsKey() && !hasExpired);
-            }
-            if (hasExpired
-                    || !isRead && row.holdsKey()
+            if (row.hasExpiredAt(first.nowMs())
+                    || mayChange && row.holdsKey()
                     || row.hasUnrecordedExpiryAt(first.nowMs())
                     || Committer.sequenceToAwait(role, row) > role.committed()) {
                 return null;
@@ -209,6 +218,11 @@ public final class GroupEvaluator {
                 accessTimes.recordAccess(now, key);
             }
             return row;
+        }
+
+        @Override
+        public void countRead(boolean exists) {
+            onRead.accept(exists);
         }
 
         /** Each buffer bounds only its own rows. */
@@ -239,7 +253,7 @@ public final class GroupEvaluator {
         }
 
         private NewestRows rowsOf(int slot) {
-            return new LocalRows(rows, slot) {
+            return new RowsWithUsage(rows, slot, accessTimes, now) {
                 @Override
                 public @Nullable Page readPage(Key key) {
                     Page page = super.readPage(key);
@@ -265,11 +279,6 @@ public final class GroupEvaluator {
                             ? lastRow
                             : charged(rows.peekWithoutValue(slot, key));
                     return row == null ? null : row.withoutValue();
-                }
-
-                @Override
-                public KeyUsage usageOf(Key key) {
-                    return accessTimes.usageOf(now, slot, key);
                 }
             };
         }

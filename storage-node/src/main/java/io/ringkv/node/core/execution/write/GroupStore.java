@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.MultiSlotStore;
@@ -8,6 +10,8 @@ import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WriteSize;
 import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.HashedKeys;
+import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.wire.RespException;
@@ -16,9 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -36,7 +38,9 @@ final class GroupStore extends MultiSlotStore {
 
         /** Returns the key's row, or a tombstone, if the operation needs no buffer for it; otherwise null. */
         @Nullable
-        Row readUnbuffered(int slot, byte[] key, boolean hasBuffer, Rows.Need need);
+        Row readUnbuffered(int slot, Key key, boolean hasBuffer, boolean mayChange, Rows.Need need);
+
+        void countRead(boolean exists);
     }
 
     private static final class UsedSlot {
@@ -55,7 +59,7 @@ final class GroupStore extends MultiSlotStore {
     private final Source source;
     private final BooleanSupplier isExhausted;
     private final long seed;
-    private final Map<Integer, UsedSlot> slots = new LinkedHashMap<>();
+    private final IntObjectMap<UsedSlot> slots = new IntObjectHashMap<>(32);
     private final List<SlotBuffer> others = new ArrayList<>();
     private final List<OperationRows> allRows = new ArrayList<>();
 
@@ -65,18 +69,54 @@ final class GroupStore extends MultiSlotStore {
     private WriteSize size = WriteSize.NONE;
     private boolean hasUsedOtherSlots;
 
+    private boolean commandWrites;
+
+    // The keys that the current command names, which it mostly uses in their order
+    private HashedKeys expected = HashedKeys.NONE;
+    private int expectedFrom;
+    private int expectedTo;
+    private int nextExpected;
+
+    private int readsToCount;
+    private byte @Nullable [] countedKey;
+
     // A command passes the same array several times in a row, and needs its slot only once.
-    private byte @Nullable [] lastKey;
+    private @Nullable Key lastKey;
     private int lastNumber;
     private @Nullable UsedSlot lastSlot;
 
-    GroupStore(RowKeyStore first, Source source, BooleanSupplier isExhausted, long seed) {
+    GroupStore(
+            RowKeyStore first,
+            Source source,
+            BooleanSupplier isExhausted,
+            long seed,
+            boolean writes) {
         super(first);
+        this.commandWrites = writes;
         this.source = source;
         this.isExhausted = isExhausted;
         this.seed = seed;
         first.stopAtOtherSlots();
         this.lastSlot = add(first);
+    }
+
+    /** Provides the hashes of the keys that the next command names. */
+    void expect(HashedKeys keys, int from, int to) {
+        expected = keys;
+        expectedFrom = from;
+        expectedTo = to;
+        nextExpected = from;
+    }
+
+    /** Counts this many keys that are looked up next as hits or misses, except for one that has been counted. */
+    void countReads(int count, byte @Nullable [] counted) {
+        readsToCount = count;
+        countedKey = counted;
+    }
+
+    /** In an operation that writes, the commands that only read need no buffers either. */
+    void commandWrites(boolean writes) {
+        commandWrites = writes;
     }
 
     /** Returns the buffers of all slots but the first. */
@@ -98,32 +138,48 @@ final class GroupStore extends MultiSlotStore {
         return find(key, Rows.Need.METADATA);
     }
 
-    private @Nullable Row find(byte[] key, Rows.Need need) {
-        select(key);
-        Row row = source.readUnbuffered(lastNumber, key, lastSlot != null, need);
+    private @Nullable Row find(byte[] name, Rows.Need need) {
+        Key key = select(name);
+        Row row = source.readUnbuffered(lastNumber, key, lastSlot != null, commandWrites, need);
         if (row == null) {
-            return need == Rows.Need.METADATA ? super.findMetadata(key) : super.find(key);
+            row = need == Rows.Need.METADATA ? super.findMetadata(name) : super.find(name);
+        } else if (row.isTombstone()) {
+            row = null;
         }
-        return row.isTombstone() ? null : row;
+        if (readsToCount > 0 && name != countedKey) {
+            countReads(readsToCount - 1, name);
+            source.countRead(row != null);
+        }
+        return row;
     }
 
-    private void select(byte[] key) {
-        if (key != lastKey) {
-            lastKey = key;
-            lastNumber = Slots.of(key);
-            lastSlot = slots.get(lastNumber);
-            hasUsedOtherSlots |= lastNumber != first.slot();
+    private Key select(byte[] name) {
+        if (lastKey != null && lastKey.bytes() == name) {
+            return lastKey;
         }
+        int index = nextExpected < expectedTo ? nextExpected : expectedFrom;
+        if (index < expectedTo && expected.key(index).bytes() == name) {
+            nextExpected = index + 1;
+            lastNumber = expected.slot(index);
+            lastKey = expected.key(index);
+        } else {
+            lastNumber = Slots.of(Slots.databaseOf(first.slot()), name);
+            lastKey = new Key(lastNumber, name);
+        }
+        lastSlot = slots.get(lastNumber);
+        hasUsedOtherSlots |= lastNumber != first.slot();
+        return lastKey;
     }
 
     @Override
-    public RowKeyStore pagesOf(byte[] key) {
-        select(key);
+    public RowKeyStore pagesOf(byte[] name) {
+        Key key = select(name);
         lastSlot = lastSlot == null ? open(lastNumber) : lastSlot;
         if (!lastSlot.isTouched) {
             lastSlot.isTouched = true;
             touched.add(lastSlot);
         }
+        lastSlot.store.rows().expect(key);
         return lastSlot.store;
     }
 

@@ -51,6 +51,9 @@ public final class LongOperations {
         /** The operation restarts, ahead of all operations that wait for its slot. */
         void restart(long now, Operation operation);
 
+        /** The operation needs another slot, and has had no effect. */
+        void leftSlot(Operation operation, PrimaryRole role);
+
         /** A slot was unlocked, so the operations that waited for it can continue. */
         void slotUnlocked(long now);
     }
@@ -337,7 +340,7 @@ public final class LongOperations {
     }
 
     /** Locks the slot for an operation, which then waits for a thread. The admission of requests bounds their number. */
-    void lock(long now, Operation operation, PrimaryRole role) {
+    public void lock(long now, Operation operation, PrimaryRole role) {
         locks.put(operation.slot(), new SlotLock(now, operation, role));
         startNext(now);
     }
@@ -376,8 +379,11 @@ public final class LongOperations {
         } else if (decision == null) {
             replies.complete(lock.operation, timeoutError(lock));
         } else {
-            Objects.requireNonNull(commands)
+            Outcome outcome = Objects.requireNonNull(commands)
                     .writeIfPossible(now, lock.operation, lock.role, decision);
+            if (outcome != Outcome.DONE) {
+                Objects.requireNonNull(listener).leftSlot(lock.operation, lock.role);
+            }
         }
         Objects.requireNonNull(listener).slotUnlocked(now);
     }

@@ -6,18 +6,27 @@ import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.Run;
 import io.ringkv.protocol.record.RequestId;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,11 +39,13 @@ import java.util.function.IntPredicate;
  * the whole group is committed. An evaluation has no effects, so a group in which a command fails or takes long is
  * evaluated again, up to that command.
  *
+ * <p>A run is a group of its own, on any slots of the consistency group. Runs that start in the same slot can share one.
+ *
  * <p>The attempts of blocked clients form groups too, as long as each finds data and no other client waits for its keys.
  */
 public final class WriteGroups {
     /** A group ends once its replies and the new rows of its keys have this size. Its time slice bounds its pages. */
-    static final int BYTES_MAX = 256 << 10;
+    static final int BYTES_MAX = Run.REPLY_BYTES_MAX;
 
     /** The workers of a reliable queue move its elements to a second list. */
     public static final int KEYS_MAX = 2;
@@ -43,6 +54,7 @@ public final class WriteGroups {
     private final Committer committer;
     private final GroupEvaluator consistencyGroup;
     private final AccessTimes accessTimes;
+    private @Nullable Command lastCommand;
 
     WriteGroups(
             CommandRunner commands,
@@ -66,6 +78,13 @@ public final class WriteGroups {
 
     private static boolean accepts(Operation first, Operation next) {
         DataRequest request = next.request();
+        if (first.request().isRun() || request.isRun()) {
+            return first.request().isRun()
+                    && request.isRun()
+                    && request.isOrdered()
+                    && next.isWrite()
+                    && next.slot() == first.slot();
+        }
         if (!(next.action() instanceof CommandAction command)
                 || !command.writes()
                 || command.keyCount() > KEYS_MAX
@@ -82,6 +101,7 @@ public final class WriteGroups {
         }
         return request.isCrossSlot()
                 ? request.isOrdered()
+                        && request.database() == 0
                         && !command.isLargeForGroup()
                         && isSamePair(first.action().keys(), command.keys())
                         && request.with(Route.Scope.SLOT).isPlain()
@@ -95,36 +115,48 @@ public final class WriteGroups {
                         || Arrays.equals(a.get(0), b.get(1)) && Arrays.equals(a.get(1), b.get(0)));
     }
 
-    /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone. */
+    /** Executes the first of these operations, and returns how many; 0 if the first one has to run alone, or is a run that must be split. */
     public int execute(long now, List<Operation> operations, PrimaryRole role) {
         IntPredicate mayJoin = index -> mayJoin(now, operations, index, role);
-        if (!committer.admitsGroup(now, role)
-                || commands.isKnownToBeLong(now, operations.get(0))
-                || !mayJoin.test(0)) {
+        Operation first = operations.get(0);
+        boolean isAdmitted =
+                first.isWrite() ? committer.admitsGroup(now, role) : committer.admitsReadGroup();
+        if (!isAdmitted || commands.isKnownToBeLong(now, first) || !mayJoin.test(0)) {
             return 0;
         }
+
         OperationRows rows = commands.peek(now, role);
         List<Reply> replies = new ArrayList<>(operations.size());
         TimeSliceBudget budget = new TimeSliceBudget();
-        Operation first = operations.get(0);
         RowKeyStore ofSlot = new RowKeyStore(rows, budget::isExhausted, first.seed());
-        GroupStore ofPair = first.request().isCrossSlot()
+        GroupStore ofSlots = first.request().isCrossSlot() || first.request().isRun()
                 ? consistencyGroup.newStore(now, first, ofSlot, budget::isExhausted)
                 : null;
-        if (!evaluate(operations, mayJoin, ofPair == null ? ofSlot : ofPair, budget, replies)) {
+        if (!evaluate(
+                now, operations, mayJoin, ofSlots == null ? ofSlot : ofSlots, budget, replies)) {
             return replies.size() < 2
                     ? 0
                     : execute(now, operations.subList(0, replies.size()), role);
         }
 
-        List<SlotBuffer> others = ofPair == null ? List.of() : ofPair.others();
-        for (SlotBuffer other : others) {
-            if (!committer.admitsGroup(now, other.role())) {
-                return 0;
-            }
-            other.rows().forEachKey(key -> accessTimes.recordAccess(now, key));
+        List<SlotBuffer> others = ofSlots == null ? List.of() : ofSlots.others();
+        if (!first.isWrite()) {
+            Reply reply = replies.get(0);
+            committer.commitRead(
+                    first,
+                    role,
+                    new CommandEvaluator.Decision(rows, reply, List.of(), null, others),
+                    reply);
+            return 1;
         }
-        rows.forEachKey(key -> accessTimes.recordAccess(now, key));
+        if (!committer.admitsFurtherSlots(others)) {
+            return 0;
+        }
+        if (!first.request().isRun()) {
+            others.forEach(
+                    other -> other.rows().forEachKey(key -> accessTimes.recordAccess(now, key)));
+            rows.forEachKey(key -> accessTimes.recordAccess(now, key));
+        }
         committer.commitGroup(operations, role, rows, others, replies);
         return replies.size();
     }
@@ -147,22 +179,29 @@ public final class WriteGroups {
 
     /** Adds the replies to as many operations as fit into a group. Returns false if the one after these has failed. */
     private boolean evaluate(
+            long now,
             List<Operation> operations,
             IntPredicate mayJoin,
             OperationStore store,
             TimeSliceBudget budget,
             List<Reply> replies) {
         Keyspace keys = Keyspace.forGroup(store);
-        boolean isCrossSlot = operations.get(0).request().isCrossSlot();
-        boolean areAttempts = operations.get(0).request().isOfWaiter();
+        DataRequest first = operations.get(0).request();
         long replyBytes = 0;
+        lastCommand = null;
         try {
-            // Each slot may get cached replies, so it must not be busy, even if it is only read.
-            operations.get(0).action().keys().forEach(store::rowsOf);
+            if (!first.isRun()) {
+                // Each slot may get cached replies, so it must not be busy, even if it is only
+                // read.
+                first.action().keys().forEach(store::rowsOf);
+            }
             for (boolean isLast = false; !isLast; ) {
-                CommandAction command = operations.get(replies.size()).command();
-                byte[] reply = commands.engine().callInGroup(command, store, keys);
-                if (reply == null || areAttempts && mustRunAlone(reply)) {
+                Action action = operations.get(replies.size()).action();
+                boolean hasSucceeded = action instanceof RunAction run
+                        ? call(now, run, (GroupStore) store, keys)
+                        : call((CommandAction) action, keys);
+                byte[] reply = commands.engine().executor().takeOutput();
+                if (!hasSucceeded || first.isOfWaiter() && mustRunAlone(reply)) {
                     return false;
                 }
                 replyBytes += reply.length;
@@ -173,15 +212,13 @@ public final class WriteGroups {
                 if (isLast) {
                     keys.flush();
                     store.allRows().forEach(OperationRows::loadReplacedRows);
-                } else if (!isRepeatedBy(
-                        command, operations.get(replies.size() + 1).command())) {
-                    keys.closeCollections();
                 }
                 if (CommandEvaluator.isTooLarge(store)) {
                     return false;
                 }
                 Reply ok = Reply.ok().withBlock(reply);
-                replies.add(isCrossSlot ? ok.with(OperationReplies.CROSS_SLOT_FIELD, "1") : ok);
+                replies.add(
+                        first.isCrossSlot() ? ok.with(OperationReplies.CROSS_SLOT_FIELD, "1") : ok);
             }
         } catch (StoppedException e) {
             return false;
@@ -189,13 +226,44 @@ public final class WriteGroups {
         return true;
     }
 
+    private boolean call(CommandAction command, Keyspace keys) {
+        commands.engine().executor().beginOutput(command.resp3());
+        return call(command.args(), keys);
+    }
+
+    private boolean call(long now, RunAction run, GroupStore store, Keyspace keys) {
+        commands.engine().executor().beginOutput(run.resp3());
+        HashedKeys hashed = run.hashedKeys();
+        int from = 0;
+        for (int i = 0; i < run.commands().size(); i++) {
+            Args command = run.commands().get(i);
+            int to = from + command.keys().size();
+            for (int key = from; key < to && !command.command().has(Flag.NO_TOUCH); key++) {
+                accessTimes.recordAccess(now, hashed.key(key));
+            }
+            store.expect(hashed, from, to);
+            store.commandWrites(command.writes());
+            store.countReads(command.writes() ? 0 : to - from, null);
+            if (!call(command, keys)) {
+                return false;
+            }
+            from = to;
+        }
+        return true;
+    }
+
+    private boolean call(Args command, Keyspace keys) {
+        // Another command, such as EXPIRE, may need the rows of the open collections, and would
+        // then end the group.
+        if (!command.command().equals(lastCommand)) {
+            keys.closeCollections();
+        }
+        lastCommand = command.command();
+        return commands.engine().executor().tryAppend(command, keys, BYTES_MAX);
+    }
+
     /** An attempt that finds nothing must join the wait queues, and a large element needs memory for its copies. */
     private static boolean mustRunAlone(byte[] replyOfAttempt) {
         return RespValue.isNil(replyOfAttempt) || replyOfAttempt.length > MemoryBudget.SMALL_BYTES;
-    }
-
-    /** Another command, such as {@code EXPIRE}, may need the rows of the open collections, and would then end the group. */
-    private static boolean isRepeatedBy(CommandAction command, CommandAction next) {
-        return command.args().name().equals(next.args().name());
     }
 }

@@ -90,7 +90,6 @@ public final class WritePath {
                 bounds,
                 largeReplies,
                 engine,
-                longOperations,
                 accessTimes,
                 consistencyGroup);
         longOperations.writeWith(

@@ -45,23 +45,23 @@ public final class Writes {
         this.clock = clock;
     }
 
-    public void execute(long now, Operation write, PrimaryRole role) {
+    public Outcome execute(long now, Operation write, PrimaryRole role) {
         Row stored = storedRowOf(write);
         RequestId id = write.request().id();
         // A refusal says that nothing was written, so the retry of an applied write is recognized
         // first.
         if (!committer.admitRequestId(now, write, role, stored, id)
                 || !committer.admit(now, write, role)) {
-            return;
+            return Outcome.DONE;
         }
         Row previous = internal.expireIfDue(now, role, write.key(), stored);
         if (write.action() instanceof VerbAction verb
                 && !verb.isBuffered()
                 && !needsPages(verb, previous, id)) {
             evaluateVerb(now, write, verb, role, previous, id);
-        } else {
-            commands.execute(now, write, role, previous);
+            return Outcome.DONE;
         }
+        return commands.execute(now, write, role, previous);
     }
 
     /** A command loads the value later if it needs it. */

@@ -11,18 +11,21 @@ import static io.ringkv.node.core.cluster.peer.WireFields.writeNullableVersion;
 import static io.ringkv.node.core.cluster.peer.WireFields.writeWords;
 
 import io.netty.buffer.ByteBuf;
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.Condition;
 import io.ringkv.node.core.request.model.Permissions;
+import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.model.ScriptOptions;
 import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.model.VerbOptions;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.CallRequests;
+import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.session.ScriptReport;
@@ -43,6 +46,7 @@ import java.util.Objects;
  *   verb:    key | [operand] | [condition | ttl ms 8 | until ms 8 | offset 8 | increment | expiry conditions | since]
  *   command: words | [cursor]
  *   script:  report 1 | source | keys | arguments | function | [key] | [ACL rules] | pinned digest
+ *   run:     database 1 | count 4 | the words of each command; it has the index after the verbs
  *   batch:   count 4 | parts; its mode takes the place of the flags
  * </pre>
  */
@@ -63,6 +67,7 @@ final class ActionCodec {
             Verb.COPY,
             Verb.RENAME,
             Verb.WATCH);
+    private static final int RUN = VERBS.size();
     private static final List<BatchAction.Mode> MODES = List.of(
             BatchAction.Mode.ALL_OR_NOTHING,
             BatchAction.Mode.EACH,
@@ -95,13 +100,18 @@ final class ActionCodec {
     private byte[] undeclaredKey = {};
 
     void write(Action action, ByteBuf out) {
-        out.writeByte(VERBS.indexOf(action.verb()));
+        out.writeByte(action instanceof RunAction ? RUN : VERBS.indexOf(action.verb()));
         if (action instanceof VerbAction verb) {
             writeVerb(verb, out);
         } else if (action instanceof CommandAction command) {
             writeCommand(command, out);
         } else if (action instanceof ScriptAction script) {
             writeScript(script, out);
+        } else if (action instanceof RunAction run) {
+            out.writeByte(flag(run.resp3(), RESP3))
+                    .writeByte(run.database())
+                    .writeInt(run.commands().size());
+            run.commands().forEach(command -> writeWords(command.words(), out));
         } else if (action instanceof BatchAction batch) {
             out.writeByte(MODES.indexOf(batch.mode())).writeInt(batch.parts().size());
             batch.parts().forEach(part -> write(part, out));
@@ -109,7 +119,9 @@ final class ActionCodec {
     }
 
     Action read(ByteBuf in, PermissionCache cache) {
-        Action action = read(in, cache, false);
+        Action action = in.getByte(in.readerIndex()) == RUN
+                ? readRun(in.skipBytes(1))
+                : read(in, cache, false);
         if (action.keyCount() == 0) {
             throw new IllegalArgumentException("a forwarded request has no key");
         }
@@ -178,13 +190,28 @@ final class ActionCodec {
         }
     }
 
-    /** The client's node has checked the command against its limits. */
     private static CommandAction readCommand(int flags, ByteBuf in) {
+        return new CommandAction(
+                readArgs(in),
+                isSet(flags, RESP3),
+                isSet(flags, HAS_CURSOR) ? readNullableText(in) : null);
+    }
+
+    private static RunAction readRun(ByteBuf in) {
+        boolean resp3 = isSet(in.readByte(), RESP3);
+        int database = Objects.checkIndex(in.readByte(), Slots.DATABASES);
+        int count = readCount(in);
+        List<Args> commands = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            commands.add(readArgs(in));
+        }
+        return new RunAction(commands, database, resp3);
+    }
+
+    /** The client's node has checked the command against its limits. */
+    private static Args readArgs(ByteBuf in) {
         try {
-            return new CommandAction(
-                    CallRequests.lookUp(readWords(in), true),
-                    isSet(flags, RESP3),
-                    isSet(flags, HAS_CURSOR) ? readNullableText(in) : null);
+            return CallRequests.lookUp(readWords(in), true);
         } catch (RespException e) {
             throw new IllegalArgumentException("a forwarded command is invalid", e);
         }

@@ -8,6 +8,7 @@ import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.retry.BinaryReplies;
 import io.ringkv.protocol.Push;
@@ -119,7 +120,9 @@ public final class FrameSender implements Peers.Listener {
             bytes += size;
             weight += action instanceof ScriptAction || action instanceof BatchAction
                     ? LONG_REQUEST_WEIGHT
-                    : Math.max(1, header.terms().length);
+                    : action instanceof RunAction run
+                            ? run.commands().size()
+                            : Math.max(1, header.terms().length);
             if (bytes >= RequestFrame.FULL_BYTES || weight >= REQUESTS_MAX) {
                 flush();
             }

@@ -7,7 +7,8 @@ import io.ringkv.protocol.Verb;
 import java.util.List;
 
 /** What a {@link DataRequest} does with its keys. All kinds are immutable, so shards can share them. */
-public sealed interface Action permits VerbAction, CommandAction, ScriptAction, BatchAction {
+public sealed interface Action
+        permits VerbAction, CommandAction, ScriptAction, BatchAction, RunAction {
     /** Returns the verb that stands for this action in the text protocol. */
     Verb verb();
 
@@ -49,7 +50,7 @@ public sealed interface Action permits VerbAction, CommandAction, ScriptAction, 
         return isLarge();
     }
 
-    /** Returns the parts of a batch, or else this action. */
+    /** Returns the parts of a batch or a run, or else this action. */
     default List<Action> parts() {
         return List.of(this);
     }

@@ -2,12 +2,14 @@ package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.model.WaiterAttempt;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.storage.rows.Key;
@@ -60,6 +62,11 @@ public record Operation(
         return Objects.requireNonNull(request.origin().waiter());
     }
 
+    /** Returns the number of commands of a run; otherwise 1. */
+    public int commandCount() {
+        return action() instanceof RunAction run ? run.commands().size() : 1;
+    }
+
     public Level level() {
         return request.route().level();
     }
@@ -107,6 +114,26 @@ public record Operation(
                 null,
                 state,
                 onReply);
+    }
+
+    /** Returns one command of this run. It arrives a nanosecond after the previous one, so that their {@linkplain #seed seeds} differ. */
+    public Operation partOfRun(int index, DataRequest part, long defaultTimeoutNanos) {
+        int ownSlot = part.slot();
+        long timeoutNanos = Math.min(
+                part.route().timeout().orDefault(defaultTimeoutNanos),
+                NodeTiming.REQUEST_NANOS_MAX);
+        return new Operation(
+                connection,
+                sequence,
+                part,
+                ownSlot,
+                new Key(ownSlot, part.action().key()),
+                arrivedAt + index,
+                Math.max(deadline, arrivedAt + timeoutNanos),
+                null,
+                null,
+                null,
+                null);
     }
 
     /** Postpones the deadline as far as the sender allows; not at all if the client has set a timeout. */

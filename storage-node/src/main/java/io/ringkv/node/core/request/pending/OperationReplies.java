@@ -115,19 +115,32 @@ public final class OperationReplies {
 
     /** Counts a new operation. Returns false if there is no memory for it, in which case it has been refused. */
     public boolean tryAdmit(Operation operation) {
-        int weight = weightOf(operation);
-        long bytes = bytesOf(operation.action(), weight);
+        long bytes = bytesOf(operation.action(), weightOf(operation));
         Reply refusal = operation.isForwarded()
                 ? null
                 : messageLimit.get().refusalOf(operation.action().bytes());
         refusal = refusal != null || requestMemory.admits(bytes) ? refusal : requestMemory.refuse();
-        inFlight += weight;
-        requestMemory.add(bytes);
+        count(operation);
         traces.received(operation);
         if (refusal != null) {
             complete(operation, refusal);
         }
         return refusal == null;
+    }
+
+    /** Counts an operation that cannot be refused, because it takes the place of one that was admitted. */
+    public void count(Operation operation) {
+        int weight = weightOf(operation);
+        inFlight += weight;
+        requestMemory.add(bytesOf(operation.action(), weight));
+    }
+
+    /** Stops counting an operation, which is completed or replaced. */
+    public void uncount(Operation operation) {
+        int weight = weightOf(operation);
+        inFlight -= weight;
+        requestMemory.release(bytesOf(operation.action(), weight));
+        InvariantViolation.require(inFlight >= 0, "every operation is answered once");
     }
 
     /** A split write is admitted with room for its parts, which cannot be refused once they have been sent. */
@@ -227,10 +240,7 @@ public final class OperationReplies {
             sender.reply(reply);
             return;
         }
-        int weight = weightOf(operation);
-        inFlight -= weight;
-        requestMemory.release(bytesOf(operation.action(), weight));
-        InvariantViolation.require(inFlight >= 0, "every operation is answered once");
+        uncount(operation);
         RetryState retry = operation.retry();
         Reply result = retry == null ? reply : retry.finishWith(reply);
         if (!operation.isForwarded() && operation.action().hasScript()) {
@@ -263,7 +273,7 @@ public final class OperationReplies {
     /** The many ordinary requests of other nodes would crowd those of this node's clients out of the slow log. */
     private static boolean isWorthLogging(Operation forwarded) {
         boolean hasOwnTimeout = forwarded.queueNanos() == 0;
-        return !forwarded.request().isPlain()
+        return !forwarded.request().isPlain() && !forwarded.request().isRun()
                 || hasOwnTimeout
                 || forwarded.action().bytes() >= RequestFrame.FULL_BYTES;
     }

@@ -36,11 +36,10 @@ public final class TextRequests {
         if (action instanceof ScriptAction script) {
             return Request.builder(Verb.EVAL).argument(script.key()).parsedValue(script.call());
         }
-        BatchAction batch = (BatchAction) action;
-        return batch.isFlush()
+        return action instanceof BatchAction batch && batch.isFlush()
                 ? Request.builder(Verb.DELETE_ALL)
                 : Request.builder(Verb.BATCH)
-                        .parts(batch.parts().stream()
+                        .parts(action.parts().stream()
                                 .map(part -> of(part).build())
                                 .toList());
     }

@@ -9,7 +9,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
-import io.ringkv.node.core.execution.serving.DataRequests;
+import io.ringkv.node.core.execution.serving.SlotRequests;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.Key;
@@ -32,7 +32,7 @@ public final class LocalIndexes implements StatsSource {
     private final String self;
     private final IndexContext context;
     private final DurableView views;
-    private final DataRequests data;
+    private final SlotRequests slotRequests;
     private final Map<Long, LocalIndex> byRevision = new TreeMap<>();
     private final Set<LocalIndex> withWork = new LinkedHashSet<>();
     private final Set<LocalIndex> lagging = new LinkedHashSet<>();
@@ -44,11 +44,11 @@ public final class LocalIndexes implements StatsSource {
             StoredDocuments documents,
             DurableView views,
             ClusterClock clock,
-            DataRequests data) {
+            SlotRequests slotRequests) {
         this.self = config.id();
         this.context = new IndexContext(ports, documents, clock);
         this.views = views;
-        this.data = data;
+        this.slotRequests = slotRequests;
     }
 
     public @Nullable LocalIndex find(long revision) {
@@ -155,9 +155,9 @@ public final class LocalIndexes implements StatsSource {
         if (!lagging.remove(index)) {
             lagging.add(index);
         }
-        data.throttleWrites(lagging.isEmpty() ? null : this::mustWait);
+        slotRequests.throttleWrites(lagging.isEmpty() ? null : this::mustWait);
         if (wasLagging) {
-            data.retryWaiting(now);
+            slotRequests.retryWaiting(now);
         }
     }
 

@@ -91,7 +91,7 @@ final class LocalScanHandler {
                             .with("epoch", views.epoch()));
             return;
         }
-        Reply refusal = request.verb() == Verb.DELETE_ALL && requests.data.writesHeld()
+        Reply refusal = request.verb() == Verb.DELETE_ALL && requests.slots.writesHeld()
                 ? Reply.error(ErrorCode.UNAVAILABLE, "writes are paused for a snapshot; try again")
                 : readBarrier.refusal();
         if (refusal != null) {

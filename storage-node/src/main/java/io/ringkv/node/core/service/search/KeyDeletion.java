@@ -1,6 +1,6 @@
 package io.ringkv.node.core.service.search;
 
-import io.ringkv.node.core.execution.serving.DataRequests;
+import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Origin;
@@ -28,15 +28,15 @@ final class KeyDeletion {
             List.of(new byte[] {'*'}, "NOCONTENT".getBytes(StandardCharsets.US_ASCII));
 
     private final ClientCommand command;
-    private final DataRequests data;
+    private final RequestPath requests;
     private final Ranking ranking;
     private @Nullable MergedHits page;
     private @Nullable Hit last;
     private int inFlight;
 
-    KeyDeletion(ClientCommand command, DataRequests data) throws RespException {
+    KeyDeletion(ClientCommand command, RequestPath requests) throws RespException {
         this.command = command;
-        this.data = data;
+        this.requests = requests;
         this.ranking =
                 new SearchCommand(command.index().schema(), ALL_KEYS).plan().ranking();
     }
@@ -82,10 +82,10 @@ final class KeyDeletion {
             inFlight++;
             Action delete = new VerbAction(
                     Verb.DELETE, hit.id().key(), VerbAction.NO_OPERAND, VerbOptions.NONE);
-            data.enqueue(
+            requests.data.enqueue(
                     now, new DataRequest(delete, Route.DEFAULT, Origin.MAINTENANCE), this::deleted);
         }
-        data.retryWaiting(now);
+        requests.slots.retryWaiting(now);
     }
 
     private void deleted(Reply reply) {

@@ -65,7 +65,7 @@ public final class Searches implements Service, StatsSource {
             MultiSlotReadBarrier barrier,
             StoredDocuments documents) {
         LocalIndexes indexes =
-                new LocalIndexes(config, ports, documents, views, clock, requests.data);
+                new LocalIndexes(config, ports, documents, views, clock, requests.slots);
         context = new SearchContext(
                 config,
                 ports,
@@ -222,7 +222,7 @@ public final class Searches implements Service, StatsSource {
             case "ft.info" -> IndexReports.info(now, command, definition.aliases());
             case "ft.tagvals" -> IndexReports.tags(now, command);
             default -> {
-                KeyDeletion deletion = new KeyDeletion(command, context.requests().data);
+                KeyDeletion deletion = new KeyDeletion(command, context.requests());
                 deletions.add(deletion);
                 deletion.findKeys(now);
             }

@@ -9,8 +9,8 @@ import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.execution.serving.DataRequests;
 import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.execution.serving.SlotRequests;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.model.DataRequest;
@@ -115,7 +115,7 @@ final class TransactionSender implements Peers.Listener {
     private final DurableView views;
     private final Peers peers;
     private final FrameSender frames;
-    private final DataRequests data;
+    private final SlotRequests slotRequests;
     private final RequestIds requestIds;
     private final OwnRequestIds ownIds;
     private final OperationReplies replies;
@@ -150,7 +150,7 @@ final class TransactionSender implements Peers.Listener {
         this.views = views;
         this.peers = peers;
         this.frames = frames;
-        this.data = requests.data;
+        this.slotRequests = requests.slots;
         this.requestIds = requests.writes.requestIds;
         this.ownIds = requests.ownIds;
         this.replies = replies;
@@ -203,7 +203,7 @@ final class TransactionSender implements Peers.Listener {
         fullReplication.startWait();
         if (hasReleasedSlots) {
             hasReleasedSlots = false;
-            data.retryWaiting(now);
+            slotRequests.retryWaiting(now);
         }
         if (pipelines.isEmpty() || !views.accepting()) {
             return;

@@ -11,6 +11,7 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.serving.RequestPath;
+import io.ringkv.node.core.execution.serving.TransactionRoute;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.forward.FrameSender;
@@ -41,7 +42,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Builds and wires this node's three parts in cross-slot transactions: sender, participant and manager. */
-public final class Transactions implements Service, StatsSource {
+public final class Transactions implements TransactionRoute, Service, StatsSource {
     private final Network network;
     private final Handshakes handshakes;
     private final OperationReplies replies;
@@ -108,10 +109,16 @@ public final class Transactions implements Service, StatsSource {
                 new FullReplication(views, scans),
                 manager);
         peers.listen(sender);
-        requests.onTransaction(this::accept, sender::add);
+        requests.slots.sendTransactionsTo(this);
     }
 
-    private void accept(Operation operation) {
+    @Override
+    public void addFromSlot(Operation operation, PrimaryRole role) {
+        sender.add(operation, role);
+    }
+
+    @Override
+    public void add(Operation operation) {
         Forwarded header = operation.forwarded();
         if (header != null && handshakes.inboundPeer(operation.connection()) != null) {
             manager.add(new Transaction(

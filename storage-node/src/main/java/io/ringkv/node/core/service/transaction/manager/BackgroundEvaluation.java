@@ -156,7 +156,7 @@ final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluat
         long suspensions = FIRST_SUSPENSIONS;
         do {
             evaluator.dropGuesses(slots);
-            Run run = new SuspendingRun(core, beginPass(), suspensions);
+            TransactionRun run = new SuspendingRun(core, beginPass(), suspensions);
             outcome = evaluator.evaluate(run);
             usedSlots = outcome == Evaluator.Outcome.BLOCKED ? run.usedSlots() : List.of();
             suspensions *= 2;
@@ -166,7 +166,7 @@ final class BackgroundEvaluation extends BackgroundRunner.Job implements Evaluat
         }
     }
 
-    private final class SuspendingRun extends Run {
+    private final class SuspendingRun extends TransactionRun {
         private final Background.CoreAccess core;
         private final long keysMax = FIRST_GUESSES + 8L * slots.keys();
         private long suspensionsLeft;

@@ -15,11 +15,11 @@ import java.util.function.Predicate;
 
 /** The keys of all slots of one database, as one run of a transaction sees them. */
 final class CrossSlotStore extends MultiSlotStore {
-    private final Run run;
+    private final TransactionRun run;
     private final int database;
     private final KeyListing listing;
 
-    CrossSlotStore(Run run, int database) {
+    CrossSlotStore(TransactionRun run, int database) {
         super(run.storeOf(run.transaction.firstSlot, run.transaction.firstKey.bytes()));
         this.run = run;
         this.database = database;

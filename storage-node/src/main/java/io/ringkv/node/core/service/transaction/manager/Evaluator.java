@@ -60,7 +60,7 @@ final class Evaluator {
         resultMemory.releaseAll();
     }
 
-    Outcome evaluate(Run run) {
+    Outcome evaluate(TransactionRun run) {
         services.engine().libraryDraft().discard();
         Reply earlier = earlierReply(run);
         Reply reply = replyOf(run, earlier);
@@ -69,7 +69,7 @@ final class Evaluator {
         return outcome;
     }
 
-    private Outcome keepResult(Run run, @Nullable Reply earlier, @Nullable Reply reply) {
+    private Outcome keepResult(TransactionRun run, @Nullable Reply earlier, @Nullable Reply reply) {
         Transaction transaction = run.transaction;
         if (isBlocked(run)) {
             return Outcome.BLOCKED;
@@ -101,7 +101,7 @@ final class Evaluator {
         return Outcome.DONE;
     }
 
-    private static boolean isBlocked(Run run) {
+    private static boolean isBlocked(TransactionRun run) {
         for (LockedSlot slot : run.usedSlots()) {
             if (slot.isUnavailable) {
                 return true;
@@ -111,7 +111,7 @@ final class Evaluator {
     }
 
     /** A client's retry may be in the same batch as its first attempt. */
-    private static @Nullable Reply earlierReply(Run run) {
+    private static @Nullable Reply earlierReply(TransactionRun run) {
         Transaction transaction = run.transaction;
         StoredRequestId stored = transaction.id == null
                 ? null
@@ -125,7 +125,7 @@ final class Evaluator {
     }
 
     /** Returns null if the transaction was stopped. */
-    private @Nullable Reply replyOf(Run run, @Nullable Reply earlier) {
+    private @Nullable Reply replyOf(TransactionRun run, @Nullable Reply earlier) {
         Transaction transaction = run.transaction;
         try {
             CrossSlotStore store = new CrossSlotStore(run, transaction.request.database());

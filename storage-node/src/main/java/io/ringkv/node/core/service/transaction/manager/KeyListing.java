@@ -40,11 +40,11 @@ final class KeyListing {
     /** If writers still reach new slots after this many counts, a flush locks the empty slots too. */
     private static final int ROUNDS_MAX = 2;
 
-    private final Run run;
+    private final TransactionRun run;
     private final int database;
     private long storedCount = -1;
 
-    KeyListing(Run run, int database) {
+    KeyListing(TransactionRun run, int database) {
         this.run = run;
         this.database = database;
     }
@@ -58,7 +58,7 @@ final class KeyListing {
         return ask(run, database, request);
     }
 
-    static Reply ask(Run run, int database, ScanRequest request) {
+    static Reply ask(TransactionRun run, int database, ScanRequest request) {
         return run.scan(request.withTimeout(TIMEOUT_NANOS).in(database));
     }
 

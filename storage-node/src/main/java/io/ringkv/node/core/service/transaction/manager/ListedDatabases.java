@@ -17,7 +17,7 @@ import java.util.Set;
  * tens of milliseconds. So the first run only checks that no key was added or removed, and the next one locks.
  */
 final class ListedDatabases {
-    private final Run run;
+    private final TransactionRun run;
 
     /** For each database that is not locked, the state of its keys before the first listing. */
     private final Map<Integer, String> stamps = new LinkedHashMap<>(0);
@@ -25,7 +25,7 @@ final class ListedDatabases {
     private final BitSet locked = new BitSet(0);
     private final Set<LockedSlot> lockedSlots = new LinkedHashSet<>(0);
 
-    ListedDatabases(Run run) {
+    ListedDatabases(TransactionRun run) {
         this.run = run;
     }
 

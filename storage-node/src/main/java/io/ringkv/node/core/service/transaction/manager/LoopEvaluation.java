@@ -138,7 +138,7 @@ final class LoopEvaluation implements Evaluation {
         return true;
     }
 
-    private final class LoopRun extends Run {
+    private final class LoopRun extends TransactionRun {
         final long now;
         private final TimeSliceBudget budget = new TimeSliceBudget();
         private int readSteps;

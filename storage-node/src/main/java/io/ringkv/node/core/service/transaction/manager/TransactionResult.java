@@ -32,10 +32,10 @@ final class TransactionResult {
 
     private final Transaction transaction;
     private final LockedSlots slots;
-    private final Run run;
+    private final TransactionRun run;
     private long bytes;
 
-    TransactionResult(Run run) {
+    TransactionResult(TransactionRun run) {
         this.transaction = run.transaction;
         this.slots = run.slots;
         this.run = run;
@@ -46,7 +46,7 @@ final class TransactionResult {
     }
 
     /** Shows the rows of a run to the rest of its pass. Returns their size. */
-    static long keepAsGuess(Run run) {
+    static long keepAsGuess(TransactionRun run) {
         long size = 0;
         for (Map.Entry<LockedSlot, RowKeyStore> entry : run.stores.entrySet()) {
             size += sizeOf(entry.getValue().rows());

@@ -140,7 +140,7 @@ public final class Participant {
         boolean isAvailable = role != null
                 && role.serves()
                 && !role.holdsRequests()
-                && !(requests.data.writesHeld() && role.rules().isEnabled(Rule.X11))
+                && !(requests.slots.writesHeld() && role.rules().isEnabled(Rule.X11))
                 && !requests.writes.isBusy(slot)
                 && requests.writes.admission.hasSpaceForIds(role)
                 && requests.writes.admission.canReplicate(now, role);

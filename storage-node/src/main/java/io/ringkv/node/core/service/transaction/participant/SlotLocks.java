@@ -195,7 +195,7 @@ public final class SlotLocks {
         }
         isPaced &= !decided.isEmpty();
         requests.writes.internal.reportFlushes();
-        requests.data.retryWaiting(now);
+        requests.slots.retryWaiting(now);
         requests.intents.retry(now);
     }
 

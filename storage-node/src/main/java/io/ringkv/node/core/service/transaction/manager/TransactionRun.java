@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One run of a transaction: what it has read and written in each slot. Its subclasses get the missing rows. */
-abstract class Run implements ExecutionBudget {
+abstract class TransactionRun implements ExecutionBudget {
     final Transaction transaction;
     final LockedSlots slots;
     final OperationLimits limits;
@@ -62,7 +62,7 @@ abstract class Run implements ExecutionBudget {
     private final long nowMs;
 
     /** @param nowMs the time at which the transaction takes effect (rule G6) */
-    Run(
+    TransactionRun(
             Transaction transaction,
             LockedSlots slots,
             OperationLimits limits,
@@ -185,7 +185,7 @@ abstract class Run implements ExecutionBudget {
         return new NewestRows() {
             @Override
             public @Nullable Row find(Key key) {
-                return Run.this.find(slot, key);
+                return TransactionRun.this.find(slot, key);
             }
 
             @Override
