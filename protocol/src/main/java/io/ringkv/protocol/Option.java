@@ -159,9 +159,9 @@ public enum Option {
     RESEND(OptionKind.FLAG),
     /** The request runs as a cross-slot transaction. */
     CROSS_SLOT(OptionKind.FLAG),
-    /** The reply to a read names the log position of its slot's last cross-slot transaction, in the field of this name. */
-    LAST_COMMIT(OptionKind.FLAG),
-    /** The node splits this command on several slots, such as {@code MGET} or {@code DEL}. A read ends with a conflict in place of waiting. */
+    /** The node splits this command on several slots, such as {@code MGET} or {@code DEL}, and sends its parts in steps. */
+    SPLIT(OptionKind.FLAG),
+    /** The node splits this small command at once, by primary. A read ends with a conflict in place of waiting. */
     PER_PRIMARY(OptionKind.FLAG),
     /** The request concerns the keys of all databases. */
     ALL_DATABASES(OptionKind.FLAG),

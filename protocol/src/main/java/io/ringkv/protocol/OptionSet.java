@@ -78,7 +78,7 @@ final class OptionSet {
     static final OptionSet TRACK = of(DB, Option.READ_KEYS, Option.FLUSH);
     static final OptionSet VIEW = of(IF_NEWER);
     static final OptionSet READ = of(DB, LEVEL, TIMEOUT, EPOCH, FORWARDED, TRACE, Option.NO_TOUCH);
-    static final OptionSet GET = READ.and(Option.LAST_COMMIT);
+
     static final OptionSet WRITE = READ.and(IF, REQUEST_ID, SETTLED);
     static final OptionSet PUT = WRITE.and(TTL, UNTIL, KEEP_TTL, Option.GET);
     static final OptionSet DELETE = WRITE.and(Option.GET);
@@ -100,7 +100,7 @@ final class OptionSet {
             SETTLED);
     static final OptionSet CALL = READ.and(
             Option.CROSS_SLOT,
-            Option.LAST_COMMIT,
+            Option.SPLIT,
             Option.PER_PRIMARY,
             Option.INDEX,
             Option.RESP,

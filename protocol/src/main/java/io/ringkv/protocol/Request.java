@@ -167,6 +167,11 @@ public final class Request implements Inbound {
                         || keyCount() > 2 * Limits.OPERATION_KEYS_MAX;
     }
 
+    /** Whether the node splits this command into requests for its slots. */
+    public boolean isSplit() {
+        return has(Option.SPLIT) || has(Option.PER_PRIMARY);
+    }
+
     /** Returns the number of {@link #keys}. */
     public int keyCount() {
         int count = invocation == null ? arguments.length : invocation.keys().size();

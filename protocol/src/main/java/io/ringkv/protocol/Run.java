@@ -56,6 +56,16 @@ public final class Run implements Inbound {
         return commands.get(index);
     }
 
+    /** Returns the index after the commands that follow this one, and have its name. */
+    public int endOfSameCommand(int first) {
+        String name = command(first).name();
+        int end = first + 1;
+        while (end < size() && command(end).name().equals(name)) {
+            end++;
+        }
+        return end;
+    }
+
     public int database() {
         return database;
     }

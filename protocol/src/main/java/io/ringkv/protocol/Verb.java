@@ -70,7 +70,7 @@ public enum Verb {
     GET_USERS(NODE, EVERYONE, OTHER, Shape.words(0, 0), OptionSet.PEER, NOW),
 
     PUT(CLIENT, STORAGE, WRITES, Shape.KEY_VALUE, OptionSet.PUT, NOW),
-    GET(CLIENT, STORAGE, READS, Shape.KEY, OptionSet.GET, NOW),
+    GET(CLIENT, STORAGE, READS, Shape.KEY, OptionSet.READ, NOW),
     DELETE(CLIENT, STORAGE, WRITES, Shape.KEY, OptionSet.DELETE, NOW),
     EXISTS(CLIENT, STORAGE, READS, Shape.KEY, OptionSet.READ, NOW),
     EXPIRE(CLIENT, STORAGE, WRITES, Shape.KEY, OptionSet.EXPIRE, NOW),

@@ -99,7 +99,9 @@ final class AcceptedConnection extends PausableConnection {
                     client.useBuffers(
                             () -> received().readableBytes(), () -> responder().unsentBytes());
                     client.observeWith(times.commands());
-                    client.useRuns(() -> responder().pipeline().runCommandsMax());
+                    // A pause of the writes must not hold the reads before them.
+                    client.useRuns(() ->
+                            clientPause.isActive() ? 1 : responder().pipeline().runCommandsMax());
                     return client;
                 },
                 admission.login(),
@@ -388,8 +390,7 @@ final class AcceptedConnection extends PausableConnection {
     }
 
     private boolean hasWaitingRedisCommand() {
-        return negotiator.isResp()
-                && (sequencer.hasWaitingRequest() || negotiator.codec().hasWaitingCommand());
+        return negotiator.isResp() && sequencer.hasWaitingRequest();
     }
 
     private void serve(long now, Actor actor, Run run) {

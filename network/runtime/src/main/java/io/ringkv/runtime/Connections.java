@@ -20,7 +20,6 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.runtime.auth.PasswordRequests;
 import io.ringkv.runtime.auth.PasswordWorker;
@@ -74,7 +73,6 @@ final class Connections implements Network {
     private final OutputBudget outputBudget;
     private final InputBudget inputBudget;
     private final Mailboxes mailboxes;
-    private final LastCommits lastCommits = new LastCommits();
     private final CommandMonitor monitor = new CommandMonitor(System::currentTimeMillis);
 
     /** Random, so that client ids are unique in the cluster; small enough that a double holds them exactly. */
@@ -185,7 +183,7 @@ final class Connections implements Network {
                 local,
                 clusterMode,
                 monitor,
-                lastCommits,
+                true,
                 System::currentTimeMillis);
         client.join(shards.activity().server(), inFlightLimit::isFarExceeded);
         client.useBusyScripts(database -> busyScripts[database]);

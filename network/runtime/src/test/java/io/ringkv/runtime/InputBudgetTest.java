@@ -220,7 +220,7 @@ class InputBudgetTest {
         Wait.until(() -> actor.cancelledWaits.get() > 0);
     }
 
-    /** Returns an MGET whose keys lie in many slots, so that the actor gets many requests. No other key shares the slot of "never", whose GET it must not answer. */
+    /** Returns an MGET whose keys lie in many slots. The actor does not answer it if the first is "never". */
     private static String mget(String firstKey, int keys) {
         return "*" + (keys + 1) + "\r\n$4\r\nMGET\r\n$5\r\n" + firstKey + "\r\n"
                 + IntStream.range(20_001, 20_000 + keys)
@@ -243,7 +243,7 @@ class InputBudgetTest {
     }
 
     @Test
-    void aClientThatWaitsForOnePartOfItsCommandIsNotStalled() throws IOException {
+    void aClientThatWaitsForALargeCommandIsNotStalled() throws IOException {
         String command = "*401\r\n$4\r\nMGET\r\n$5\r\nnever\r\n"
                 + IntStream.range(1_000, 1_399)
                         .mapToObj(key -> "$3004\r\n" + key + "k".repeat(3_000) + "\r\n")

@@ -7,6 +7,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.codec.RespArray;
 
 import org.jspecify.annotations.Nullable;
 
@@ -90,9 +91,8 @@ final class TestActor implements Actor {
             }
             return;
         }
-        if (request.has(Option.PER_PRIMARY)) {
-            // The connection then sends a GET for each key.
-            network.sendReply(connection, sequence, Reply.conflict());
+        if (request.isSplit() && !request.writes()) {
+            mget(connection, sequence, request);
             return;
         }
         if (request.verb() == Verb.PUT && request.argument(0).equals("held")) {
@@ -116,6 +116,17 @@ final class TestActor implements Actor {
     @Override
     public void cancelWait(long connection) {
         cancelledWaits.incrementAndGet();
+    }
+
+    /** Replies with the keys as their values. The first key decides when. */
+    private void mget(long connection, long sequence, Request request) {
+        Reply values = Reply.ok().withBlock(RespArray.encode(request.keys()));
+        String first = new String(request.key(), StandardCharsets.US_ASCII);
+        if (first.equals("held")) {
+            heldReplies.add(() -> network.sendReply(connection, sequence, values));
+        } else if (!first.equals("never")) {
+            network.sendReply(connection, sequence, values);
+        }
     }
 
     private void get(long connection, long sequence, Request request) {

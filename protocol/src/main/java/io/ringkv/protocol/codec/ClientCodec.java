@@ -25,11 +25,6 @@ public interface ClientCodec {
         return false;
     }
 
-    /** Whether a command has been read, but waits for the replies to earlier ones before it starts. */
-    default boolean hasWaitingCommand() {
-        return false;
-    }
-
     /** Whether {@link #next} has returned the last of the requests that a client's command was translated into. */
     default boolean isBetweenCommands() {
         return true;

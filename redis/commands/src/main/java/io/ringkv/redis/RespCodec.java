@@ -85,7 +85,7 @@ public final class RespCodec implements ClientCodec {
                 in.skipBytes(in.readableBytes());
                 break;
             }
-            if (login.waitsForUsers() || session.hasWaitingCommand()) {
+            if (login.waitsForUsers()) {
                 break;
             }
             try {
@@ -127,11 +127,6 @@ public final class RespCodec implements ClientCodec {
     }
 
     @Override
-    public boolean hasWaitingCommand() {
-        return session.hasWaitingCommand();
-    }
-
-    @Override
     public boolean isInReply() {
         return session.continuesCommand();
     }
@@ -168,7 +163,7 @@ public final class RespCodec implements ClientCodec {
 
     @Override
     public @Nullable Refusal onEndOfInput(ByteBuf in) {
-        session.endInput();
+        session.disableChunks();
         // Redis does not reply to a truncated command, and its clients expect nothing.
         return null;
     }

@@ -23,6 +23,7 @@ import java.util.function.LongConsumer;
  *   one slot of database 0                 SLOTS          ORDERED
  *   the same, but maybe undeclared keys    ORDERED        ORDERED
  *   several slots of database 0            TRANSACTIONS   ORDERED
+ *   MGET, a large MSET, and their like     SPLIT          ORDERED
  *   one of databases 1-15                  DATABASE       DATABASE
  *   several databases                      TRANSACTIONS   TRANSACTIONS, or ORDERED if it starts in database 0
  *   scan, flush, PUBLISH, users, settings  CLUSTER        CLUSTER
@@ -41,6 +42,8 @@ public final class Sequencer {
         ORDERED,
         /** A database that is a single slot. Each is a destination of its own. */
         DATABASE,
+        /** The node splits the commands, and orders them among each other. */
+        SPLIT,
         /** The transaction manager. */
         TRANSACTIONS,
         /** All primaries, all subscribers or a coordinator. Each verb is a destination of its own. */
@@ -59,7 +62,7 @@ public final class Sequencer {
     private int scriptSlot = -1;
 
     private Verb verb = Verb.PING;
-    private boolean changesIndexes;
+    private boolean writes;
 
     private @Nullable Inbound waiting;
 
@@ -85,7 +88,7 @@ public final class Sequencer {
         database = next == Destination.DATABASE ? request.database() : 0;
         scriptSlot = !isStrict && next == Destination.ORDERED ? request.slot() : -1;
         verb = request.verb();
-        changesIndexes = next == Destination.SEARCH && request.writes();
+        writes = request.writes();
         return true;
     }
 
@@ -106,7 +109,7 @@ public final class Sequencer {
     /** Nothing may overtake a script whose keys are unknown. A request for its slot can follow it without a round trip. */
     private boolean needsOrderOfScript(
             ScriptKeys scripts, Request request, boolean othersInFlight) {
-        if (!request.hasKey() || request.has(Option.CROSS_SLOT)) {
+        if (!request.hasKey() || request.has(Option.CROSS_SLOT) || request.has(Option.SPLIT)) {
             return false;
         }
         return othersInFlight && scriptSlot >= 0 && request.slot() == scriptSlot
@@ -136,10 +139,18 @@ public final class Sequencer {
     }
 
     private boolean mayJoin(Destination next, Request request) {
+        if (next == Destination.SPLIT) {
+            // The node keeps a split read behind earlier requests. Its repetition would see later
+            // writes, so those wait here.
+            return request.writes()
+                    ? destination == next && writes
+                    : destination == next
+                            || destination == Destination.SLOTS && pushes.deferredBytes() == 0;
+        }
         return next == destination
                 && (next != Destination.DATABASE || request.database() == database)
                 && (next != Destination.CLUSTER || request.verb() == verb)
-                && (next != Destination.SEARCH || !changesIndexes && !request.writes())
+                && (next != Destination.SEARCH || !writes && !request.writes())
                 && !pushes.mustPauseFor(request);
     }
 
@@ -165,12 +176,15 @@ public final class Sequencer {
                         || request.has(Option.FORWARDED)
                         || request.has(Option.CURSOR)
                         || request.has(Option.PER_PRIMARY)
-                        || request.has(Option.LAST_COMMIT));
+                        || request.has(Option.SPLIT));
     }
 
     private static Destination relaxedDestination(Request request) {
         if (request.has(Option.CROSS_SLOT)) {
             return Destination.TRANSACTIONS;
+        }
+        if (request.has(Option.SPLIT)) {
+            return Destination.SPLIT;
         }
         if (request.invocation() instanceof Args args
                 && args.command().group() == CommandGroup.SEARCH) {
@@ -216,9 +230,11 @@ public final class Sequencer {
             long sequence,
             Request request,
             boolean keepsOrder) {
-        if (isStrictDestination()
-                && !isIndependent(request)
-                && (keepsOrder || request.has(Option.CROSS_SLOT))) {
+        if (destination == Destination.SPLIT
+                ? keepsOrder
+                : isStrictDestination()
+                        && !isIndependent(request)
+                        && (keepsOrder || request.has(Option.CROSS_SLOT))) {
             actor.orderedRequest(now, connection, sequence, request);
         } else if (!keepsOrder || isStrictDestination() || pushes.tryStart(sequence, request)) {
             actor.request(now, connection, sequence, request);

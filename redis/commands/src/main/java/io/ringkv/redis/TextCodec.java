@@ -70,18 +70,14 @@ public final class TextCodec implements ClientCodec {
     private final Deque<Part> unsent = new ArrayDeque<>(0);
 
     /** Whether a reply has led to some of the unsent parts. */
-    private boolean isRepeating;
+    private boolean isInReply;
 
-    private boolean allowsOutOfOrder;
     private boolean isPartOfCommand;
-
-    /** Whether the next request must wait for the reads that may be repeated. */
-    private boolean keepsOrder;
 
     /** Created by the first Redis command. */
     private @Nullable Session session;
 
-    /** The request that waits until the server knows its users, or a {@code QUIT} that waits for reads. */
+    /** The request that waits until the server knows its users. */
     private @Nullable Request delayed;
 
     /**
@@ -124,7 +120,8 @@ public final class TextCodec implements ClientCodec {
             }
         }
         Part part = unsent.poll();
-        isRepeating &= !unsent.isEmpty();
+        isInReply &= !unsent.isEmpty();
+
         if (part == null) {
             return null;
         }
@@ -154,9 +151,7 @@ public final class TextCodec implements ClientCodec {
 
     /** Returns the request to serve, or its refusal; null if it is delayed, or was passed to the session. */
     private @Nullable Inbound accept(Request request) {
-        allowsOutOfOrder |= request.verb() == Verb.HELLO && request.has(Option.OOO);
-        keepsOrder |= request.verb() == Verb.QUIT;
-        if (login.mustDelay(request) || waitsForReads()) {
+        if (login.mustDelay(request)) {
             delayed = request;
             return null;
         }
@@ -239,7 +234,7 @@ public final class TextCodec implements ClientCodec {
         CallRequests.requireValueLengths(words, limits);
         transactions.checkCommand(
                 command, call, session == null ? null : session.transaction(), client.database());
-        keepsOrder = !allowsOutOfOrder || call.tag() == null;
+
         boolean resp3 =
                 call.has(Option.RESP) ? call.longOption(Option.RESP, 2) == 3 : client.resp3();
         takeParts(
@@ -290,7 +285,7 @@ public final class TextCodec implements ClientCodec {
             return;
         }
         byte[] resp = completedReply(session, reply, out.alloc());
-        isRepeating |= takeParts(session, owner);
+        isInReply |= takeParts(session, owner);
         if (resp != null) {
             boolean isVerbReply = owner.options.verb() == Verb.WATCH
                     && (reply.isError() || RespValue.errorIn(resp) == null);
@@ -327,17 +322,12 @@ public final class TextCodec implements ClientCodec {
     public boolean isPaused() {
         return unsent.isEmpty()
                 && (delayed != null && login.waitsForUsers()
-                        || session != null && session.mustWait()
-                        || waitsForReads());
-    }
-
-    private boolean waitsForReads() {
-        return keepsOrder && session != null && session.mayRepeatRead();
+                        || session != null && session.mustWait());
     }
 
     @Override
     public boolean isInReply() {
-        return isRepeating;
+        return isInReply;
     }
 
     @Override
@@ -352,8 +342,7 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public @Nullable Refusal onEndOfInput(ByteBuf in) {
-        keepsOrder = true;
-        return waitsForReads() ? null : decoder.onEndOfInput(in);
+        return decoder.onEndOfInput(in);
     }
 
     private long sessionBytes() {

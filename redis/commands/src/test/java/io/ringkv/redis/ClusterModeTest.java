@@ -286,8 +286,7 @@ class ClusterModeTest {
                         mainPortCodec, ClusterModeTest::n1, "*2\r\n$7\r\nCLUSTER\r\n$5\r\nSLOTS"))
                 .isEqualTo(slots("*0"));
         requests.clear();
-        assertThat(replies(mainPortCodec, request -> Reply.notFound(), "MGET a b"))
-                .isEqualTo("*2\r\n$-1\r\n$-1\r\n");
-        assertThat(requests).extracting(Request::toString).containsExactly("GET a", "GET b");
+        replies(mainPortCodec, request -> Reply.ok(), "MGET a b");
+        assertThat(requests).extracting(Request::keyCount).containsExactly(2);
     }
 }

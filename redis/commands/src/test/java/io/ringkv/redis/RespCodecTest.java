@@ -2,7 +2,6 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,14 +16,12 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.Session;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -109,32 +106,11 @@ class RespCodecTest {
     }
 
     @Test
-    void aSplitReadThatLacksMemoryFreesItsPartAtOnce() {
-        memoryBytes = 250_000;
-        send("MGET a b c d");
-        for (int i = 0; i < 3; i++) {
-            pending.remove();
-            codec.write(Reply.value(new byte[100_000]), out);
-        }
-
-        assertThat(codec.heldBytes()).isZero();
-        assertThat(replies(RespCodecTest::echoKey)).startsWith("-TRYAGAIN");
-    }
-
-    @Test
-    void aWriteWithTooMuchForOneLogEntryIsNotSplitBySlot() {
-        StringBuilder command = new StringBuilder("*100003\r\n$4\r\nMSET\r\n$1\r\nx\r\n$1\r\n1");
-        command.append("\r\n$4\r\n{t}k\r\n$1\r\n1".repeat(50_000));
-
-        assertThat(send(command.toString())).containsExactly("CALL x");
-    }
-
-    @Test
     void repliesComeInTheOrderOfTheCommands() {
-        assertThat(send("PING", "GET a", "ECHO b", "MGET c d", "NOSUCH", "GET", "GET e", "PING f"))
-                .containsExactly("GET a", "GET c", "GET d", "GET e");
+        assertThat(send("PING", "GET a", "ECHO b", "GET c", "NOSUCH", "GET", "GET e", "PING f"))
+                .containsExactly("GET a", "GET c", "GET e");
         assertThat(replies(RespCodecTest::echoKey))
-                .isEqualTo("+PONG\r\n$1\r\na\r\n$1\r\nb\r\n*2\r\n$1\r\nc\r\n$1\r\nd\r\n"
+                .isEqualTo("+PONG\r\n$1\r\na\r\n$1\r\nb\r\n$1\r\nc\r\n"
                         + "-ERR unknown command 'NOSUCH', with args beginning with: \r\n"
                         + "-ERR wrong number of arguments for 'get' command\r\n"
                         + "$1\r\ne\r\n$1\r\nf\r\n");
@@ -142,16 +118,16 @@ class RespCodecTest {
 
     @Test
     void aCommandOfSeveralRequestsIsAnsweredAfterTheLastReply() {
-        send("MGET a b");
-        codec.write(Reply.notFound(), out);
+        send("WATCH a b");
+        codec.write(Reply.ok().with("place", "1.1"), out);
         assertThat(out.isReadable()).isFalse();
-        codec.write(Reply.notFound(), out);
-        assertThat(out.toString(StandardCharsets.ISO_8859_1)).isEqualTo("*2\r\n$-1\r\n$-1\r\n");
+        codec.write(Reply.ok().with("place", "1.1"), out);
+        assertThat(out.toString(StandardCharsets.ISO_8859_1)).isEqualTo("+OK\r\n");
     }
 
     @Test
     void theFirstErrorIsTheOnlyReplyToACommandOfSeveralRequests() {
-        send("MGET a b c", "PING");
+        send("WATCH a b c", "PING");
         assertThat(replies(request -> key(request).equals("a")
                         ? echoKey(request)
                         : Reply.error(ErrorCode.UNAVAILABLE, "no majority of " + key(request))))
@@ -160,12 +136,9 @@ class RespCodecTest {
 
     @Test
     void helloChangesOnlyLaterReplies() {
-        send("GET a", "MGET b c", "HELLO 3", "GET a", "MGET b c", "HELLO 2", "GET a");
+        send("GET a", "HELLO 3", "GET a", "HELLO 2", "GET a");
         String replies = replies(request -> Reply.notFound());
-        assertThat(replies)
-                .startsWith(
-                        "$-1\r\n*2\r\n$-1\r\n$-1\r\n" + HELLO_3 + "_\r\n*2\r\n_\r\n_\r\n*14\r\n")
-                .endsWith("$-1\r\n");
+        assertThat(replies).startsWith("$-1\r\n" + HELLO_3 + "_\r\n*14\r\n").endsWith("$-1\r\n");
     }
 
     @Test
@@ -286,14 +259,6 @@ class RespCodecTest {
     }
 
     @Test
-    void keysOfOneSlotAreReadTogetherAndAnsweredInTheirOrder() {
-        assertThat(send("MGET {t}a b {t}c")).containsExactly("CALL {t}a", "GET b");
-        Reply ofSlot = resp("*2\r\n$4\r\n{t}a\r\n$4\r\n{t}c\r\n");
-        assertThat(replies(request -> request.verb() == Verb.CALL ? ofSlot : echoKey(request)))
-                .isEqualTo("*3\r\n$4\r\n{t}a\r\n$1\r\nb\r\n$4\r\n{t}c\r\n");
-    }
-
-    @Test
     void theQueuedCommandsOfATransactionAreLimited() {
         String value = "x".repeat(60_000);
         send("PING", "MULTI");
@@ -306,9 +271,9 @@ class RespCodecTest {
                 .endsWith("-EXECABORT Transaction discarded because of previous errors.\r\n");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"MSET a 1 b 2", "DEL a b", "UNLINK a b", "FLUSHALL"})
-    void aSplitWriteHasAnUnknownOutcomeUnlessAllItsPartsWereRefused(String command) {
+    @Test
+    void aWriteOfSeveralRequestsHasAnUnknownOutcomeUnlessAllWereRefused() {
+        String command = "FLUSHALL";
         Reply refusal = Reply.error(ErrorCode.UNAVAILABLE, "nothing was applied");
         for (Reply second : List.of(Reply.ok(), Reply.error(ErrorCode.TIMEOUT, "too late"))) {
             Iterator<Reply> replies = List.of(refusal, second).iterator();
@@ -318,23 +283,6 @@ class RespCodecTest {
         }
         send(command);
         assertThat(replies(request -> refusal)).isEqualTo("-CLUSTERDOWN nothing was applied\r\n");
-    }
-
-    @Test
-    void valuesBeyondTheLimitAreNotKeptWhileTheOtherRepliesArrive() {
-        send("MGET a b c");
-        byte[] value = new byte[9 << 20];
-        WeakReference<byte[]> first = new WeakReference<>(value);
-        codec.write(Reply.value(value), out);
-        value = new byte[9 << 20];
-        codec.write(Reply.value(value), out);
-        await().until(() -> {
-            System.gc();
-            return first.get() == null;
-        });
-        codec.write(Reply.notFound(), out);
-        assertThat(out.toString(StandardCharsets.ISO_8859_1))
-                .startsWith("-ERR the values are longer");
     }
 
     @Test
@@ -370,16 +318,6 @@ class RespCodecTest {
         assertThat(send("*100002\r\n$4\r\nMGET" + "\r\n$1\r\na".repeat(100_001)))
                 .isEmpty();
         assertThat(replies(RespCodecTest::echoKey)).startsWith("-TRYAGAIN large commands");
-    }
-
-    @Test
-    void gatheredValuesCountAsMemoryAndAreDroppedWhenItRunsOut() {
-        memoryBytes = 250_000;
-        send("MGET a b", "MGET a b c d");
-        assertThat(replies(any -> Reply.value(new byte[100_000])))
-                .startsWith("*2\r\n$100000\r\n")
-                .endsWith("\0\r\n-" + Session.NO_MEMORY + "\r\n");
-        assertThat(codec.heldBytes()).isZero();
     }
 
     @Test

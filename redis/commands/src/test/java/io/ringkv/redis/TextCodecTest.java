@@ -38,7 +38,7 @@ class TextCodecTest {
     private final Login login = new Login(Catalog.NONE);
     private final CommandMonitor monitor = new CommandMonitor(() -> 0);
     private final TextCodec codec = new TextCodec(
-            new ClientState(1, "", "", false, monitor, null, () -> 0),
+            new ClientState(1, "", "", false, monitor, false, () -> 0),
             login,
             Limits.DEFAULT,
             any -> true,
@@ -141,14 +141,13 @@ class TextCodecTest {
     }
 
     @Test
-    void the_tag_and_the_options_of_a_line_reach_every_request_of_its_command() {
+    void the_tag_and_the_options_of_a_line_reach_the_request_of_its_command() {
         assertThat(type("@7 DEL --level=all --request-id=1-a-1 a b", "UNLINK --db=3 a b", "TTL a"))
                 .containsExactly("@7 OK value=0", "OK value=0", "OK value=-2");
         assertThat(received)
                 .extracting(Request::toString)
                 .containsExactly(
                         "CALL --level=all --request-id=1-a-1 DEL a",
-                        "CALL --level=all --request-id=1-a-1 DEL b",
                         "CALL --db=3 UNLINK a",
                         "CALL TTL a");
     }

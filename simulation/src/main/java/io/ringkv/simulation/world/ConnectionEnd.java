@@ -23,7 +23,6 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.Sequencer;
 import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.redis.state.ServerState;
 import io.ringkv.simulation.check.Invariants;
@@ -98,8 +97,7 @@ final class ConnectionEnd {
 
     /** Makes this the server's end of a Redis client's connection. */
     void useResp(CommandMonitor monitor, Rules rules) {
-        client = new ClientState(
-                id, other.owner.name(), "", false, monitor, new LastCommits(), () -> 0);
+        client = new ClientState(id, other.owner.name(), "", false, monitor, true, () -> 0);
         if (rules.isEnabled(Rule.O1)) {
             client.join(server, () -> false);
         }

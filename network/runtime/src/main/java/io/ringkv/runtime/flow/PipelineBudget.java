@@ -1,11 +1,11 @@
 package io.ringkv.runtime.flow;
 
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Status;
+import io.ringkv.redis.session.PerPrimaryRequests;
 
 import java.util.Arrays;
 
@@ -81,13 +81,13 @@ final class PipelineBudget {
         add(sequence, (int) Math.min(size, Integer.MAX_VALUE), weightOf(request), 1);
     }
 
-    /** The node splits such a write into an operation per key. A read takes far less for each. */
+    /** The node splits such a write into an operation per key, some hundred at a time. A read takes far less for each. */
     private static int weightOf(Request request) {
-        return !request.has(Option.PER_PRIMARY)
-                ? 1
-                : request.writes()
-                        ? request.keyCount()
-                        : 1 + request.keyCount() / READ_KEYS_PER_REQUEST;
+        if (!request.isSplit()) {
+            return 1;
+        }
+        int keys = Math.min(request.keyCount(), PerPrimaryRequests.KEYS_MAX);
+        return request.writes() ? keys : 1 + keys / READ_KEYS_PER_REQUEST;
     }
 
     void arrived(long sequence, int cost) {

@@ -1,7 +1,6 @@
 package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Run;
@@ -81,7 +80,7 @@ public final class HotKeys {
 
     void sample(long now, Request request) {
         int first = ThreadLocalRandom.current().nextInt(sampleOneIn);
-        if (request.has(Option.PER_PRIMARY)) {
+        if (request.isSplit()) {
             List<byte[]> keys = request.keys();
             for (int i = first; i < keys.size(); i += sampleOneIn) {
                 count(now, request.database(), keys.get(i));

@@ -67,30 +67,30 @@ public final class RequestCounts {
     void record(Request request, Reply reply, long tookNanos) {
         Invocation command = request.invocation();
         if (command == null) {
-            record(of(request.verb()), reply, false, tookNanos);
+            record(of(request.verb()), reply, false, tookNanos, 1);
         } else {
-            record(command, reply, tookNanos);
+            record(command, reply, tookNanos, 1);
         }
     }
 
-    void record(Invocation command, Reply reply, long tookNanos) {
-        record(named(command.name()), reply, true, tookNanos);
+    void record(Invocation command, Reply reply, long tookNanos, int times) {
+        record(named(command.name()), reply, true, tookNanos, times);
     }
 
     private static void record(
-            CommandCounters counts, Reply reply, boolean hasRespReply, long tookNanos) {
+            CommandCounters counts, Reply reply, boolean hasRespReply, long tookNanos, int times) {
         Status status = reply.status();
         ErrorClass error = status == Status.ERR ? reply.errorClass() : null;
         if (error == null && hasRespReply && RespValue.errorIn(reply.block()) != null) {
             error = ErrorClass.FATAL;
         }
         if (error == null) {
-            counts.statuses[status.ordinal()]++;
+            counts.statuses[status.ordinal()] += times;
         } else {
-            counts.errors[error.ordinal()]++;
+            counts.errors[error.ordinal()] += times;
         }
-        counts.buckets[bucketOf(tookNanos)]++;
-        counts.nanos += tookNanos;
+        counts.buckets[bucketOf(tookNanos)] += times;
+        counts.nanos += times * tookNanos;
     }
 
     static int bucketOf(long tookNanos) {

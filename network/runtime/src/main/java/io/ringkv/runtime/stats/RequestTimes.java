@@ -2,11 +2,9 @@ package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Invocation;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Run;
-import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.wire.RespValue;
 
@@ -113,8 +111,10 @@ public final class RequestTimes {
 
     private void record(long now, Run run, Reply reply, long took) {
         latencies.add(now, took, run.size());
-        for (int i = 0; i < run.size(); i++) {
-            counts.record(run.command(i), run.replyTo(i, reply), took);
+        boolean isOneOutput = reply.isOk() && reply.items().isEmpty();
+        for (int first = 0, end; first < run.size(); first = end) {
+            end = isOneOutput ? run.endOfSameCommand(first) : first + 1;
+            counts.record(run.command(first), run.replyTo(first, reply), took, end - first);
         }
         activity.hotKeys().sample(now, run);
         activity.prefixes().sample(now, run);
@@ -131,7 +131,7 @@ public final class RequestTimes {
     private void record(long now, Request request, Reply reply, long took, boolean isOwn) {
         if (request.verb().isData()) {
             latencies.add(now, took, 1);
-            if (!fromServer && !isRepeated(request, reply)) {
+            if (!fromServer) {
                 counts.record(request, reply, took);
                 if (isOwn) {
                     countAsCommand(request, reply, took);
@@ -170,11 +170,6 @@ public final class RequestTimes {
                 command == null ? VERB_NAMES.get(request.verb().ordinal()) : command.name(),
                 took,
                 reply.isError() || hasRespReply && RespValue.errorIn(reply.block()) != null);
-    }
-
-    /** The client never sees this conflict, and the next attempt of its command is counted. */
-    private static boolean isRepeated(Request request, Reply reply) {
-        return request.has(Option.PER_PRIMARY) && reply.status() == Status.CONFLICT;
     }
 
     /** Returns how long the oldest pending request has waited; 0 if there is none. */

@@ -43,7 +43,7 @@ class CommandTimesTest {
 
     @Test
     void a_command_takes_as_long_as_its_slowest_request_and_not_as_long_as_earlier_commands() {
-        send("GET quick\r\n".repeat(5) + "MGET a b c\r\n" + "GET behind\r\n".repeat(20));
+        send("GET quick\r\n".repeat(5) + "INFO server\r\n" + "GET behind\r\n".repeat(20));
 
         for (int sequence = requests - 1; sequence >= 0; sequence--) {
             times.finished(sequence, sequence == 6 ? SLOW_NANOS : 1);
@@ -55,9 +55,8 @@ class CommandTimesTest {
         }
 
         assertThat(logged()).singleElement().satisfies(entry -> {
-            assertThat(entry.words()).containsExactly("MGET", "a");
+            assertThat(entry.words()).startsWith("INFO");
             assertThat(entry.longField("took-us", 0)).isEqualTo(SLOW_NANOS / 1_000);
-            assertThat(entry.block()).as("the values").isNull();
         });
     }
 

@@ -92,19 +92,6 @@ class RequestTimesTest {
     }
 
     @Test
-    void anAttemptThatTheConnectionRepeatsIsNotCounted() {
-        Request attempt = Request.builder(Verb.CALL)
-                .argument("MGET")
-                .option(Option.PER_PRIMARY)
-                .build();
-        times.started(0, LONG_AGO, attempt);
-        times.finished(0, System.nanoTime(), Reply.conflict());
-        times.started(1, LONG_AGO, attempt);
-        times.finished(1, System.nanoTime(), Reply.ok());
-        assertThat(counts.total()).isOne();
-    }
-
-    @Test
     void repliesMayComeInAnyOrderAndWithGaps() {
         for (int i = 0; i < 300; i += 3) {
             times.started(i, LONG_AGO, get("k" + i));

@@ -139,6 +139,9 @@ public final class BloomCommands {
                         ? "ERR non scaling filter is full"
                         : "ERR the filter has grown " + BloomFilter.LAYERS_MAX
                                 + " times and is full; use a larger capacity or EXPANSION";
+                if (args.name().equals("bf.add")) {
+                    throw new RespException(error);
+                }
                 keys.reserve(error.length());
                 out.error(error);
             }

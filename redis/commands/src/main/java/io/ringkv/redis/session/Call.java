@@ -143,13 +143,13 @@ public final class Call {
 
     /** Returns a handler that calls the writer once with the replies to all these requests, unless one is an error. */
     public ReplyHandler gather(List<Request> requests, BiConsumer<List<Reply>, RespWriter> writer) {
-        return new GatheredReplies(session, requests, requests.size(), writer);
+        return new GatheredReplies(requests, requests.size(), writer);
     }
 
     /** Like {@link #gather}, but only the first {@code required} replies must not be errors. */
     public ReplyHandler gather(
             List<Request> requests, int required, BiConsumer<List<Reply>, RespWriter> writer) {
-        return new GatheredReplies(session, requests, required, writer);
+        return new GatheredReplies(requests, required, writer);
     }
 
     /** Replies without a request. The writer runs after the replies to all earlier commands have been written. */

@@ -68,7 +68,7 @@ public final class ClientState {
     private final String localAddress;
     private final boolean clusterMode;
     private final CommandMonitor monitor;
-    private final @Nullable LastCommits lastCommits;
+    private final boolean isInServer;
     private final WallClock clock;
     private final long connectedMs;
     private BooleanSupplier isServerBusy = () -> false;
@@ -107,13 +107,12 @@ public final class ClientState {
 
     /** Creates the state of a connection that has no socket. */
     public ClientState(long id, String address, boolean clusterMode) {
-        this(id, address, "", clusterMode, new CommandMonitor(() -> 0), null, () -> 0);
+        this(id, address, "", clusterMode, new CommandMonitor(() -> 0), false, () -> 0);
     }
 
     /**
      * @param id unique in the cluster
      * @param clusterMode whether the client treats this node as one of a Redis Cluster, and follows {@code MOVED}
-     * @param lastCommits null outside a server
      */
     public ClientState(
             long id,
@@ -121,9 +120,9 @@ public final class ClientState {
             String localAddress,
             boolean clusterMode,
             CommandMonitor monitor,
-            @Nullable LastCommits lastCommits,
+            boolean isInServer,
             WallClock clock) {
-        this.lastCommits = lastCommits;
+        this.isInServer = isInServer;
         this.id = id;
         this.address = address;
         this.localAddress = localAddress;
@@ -137,12 +136,7 @@ public final class ClientState {
         return id;
     }
 
-    @Nullable
-    LastCommits lastCommits() {
-        return lastCommits;
-    }
-
-    /** @param isBusy whether the server must be able to pause this client between the slots of one command */
+    /** @param isBusy whether the server has so many requests in flight that a command must not add hundreds at once */
     public void join(ServerState shared, BooleanSupplier isBusy) {
         server = shared;
         isServerBusy = isBusy;
@@ -245,7 +239,7 @@ public final class ClientState {
 
     /** Whether the requests go to a node in this process. */
     public boolean isInServer() {
-        return lastCommits != null;
+        return isInServer;
     }
 
     /** Whether {@code cross-slot} is {@code strict}, and this client has not opted out. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 
-/** Sends a command on keys to the primary of their slot, or to the transaction manager. With {@code relaxed}, some commands are split by slot instead. */
+/** Sends a command on keys to the primary of their slot, or to the transaction manager. With {@code relaxed}, some commands are split by its node instead. */
 final class DataCommands {
     private static final Request RESP3_OPTIONS =
             Request.builder(Verb.CALL).option(Option.RESP, 3).build();
@@ -39,7 +39,7 @@ final class DataCommands {
             return;
         }
         if (!inOneSlot && merge != null && !session.isPreparingExec()) {
-            sendSplit(args, session);
+            session.send(split(args, client), ReplyHandlers.RAW);
             return;
         }
         Request verb = merge == null && !session.isPreparingExec()
@@ -69,40 +69,24 @@ final class DataCommands {
                 : new ChunkedReply(inClientProtocol(args, resp3), session);
     }
 
-    private static void sendSplit(Args args, Session session) throws RespException {
-        ClientState client = session.client();
-        boolean resp3 = client.resp3();
-        LastCommits commits = client.lastCommits();
-        boolean mayBeTorn =
-                args.writes() || client.clusterMode() || KeyRouting.readsFromReplicas(client);
-        // Tracking and the options of the text protocol apply to each request.
-        boolean mayBeWhole = client.isInServer()
-                && !client.clusterMode()
+    /** A small write is passed on at once, so the later commands of its pipeline need not wait for it. */
+    private static Request split(Args args, ClientState client) throws RespException {
+        if (client.clusterMode()) {
+            throw new RespException(KeyRouting.CROSS_SLOT);
+        }
+        // Tracking and the options of the text protocol need a request for each slot.
+        boolean isAtOnce = args.writes()
+                && PerPrimaryRequests.accepts(args)
                 && client.tracking() == null
                 && !client.noTouch()
                 && !client.usesText()
-                && PerPrimaryRequests.accepts(args);
-        if (mayBeWhole && args.writes() && !client.isServerBusy()) {
-            session.send(PerPrimaryRequests.of(Request.call(args)), ReplyHandlers.RAW);
-            return;
-        }
-        if (mayBeWhole && commits != null && !mayBeTorn) {
-            session.send(SplitRead.perPrimary(
-                    commits,
-                    () -> new SlotFanOut(args, session, resp3),
-                    inClientProtocol(args, resp3)));
-            return;
-        }
-        SlotFanOut fanOut = new SlotFanOut(args, session, resp3);
-        fanOut.requireWithinOperationLimits();
-        if (args.writes() && fanOut.hasPartAbove(session.limits().operationBytesMax())) {
-            // Its slot may refuse so much, after the other slots have applied their parts.
-            session.send(KeyRouting.acrossSlots(call(args, session), client), ReplyHandlers.RAW);
-        } else if (commits == null || mayBeTorn) {
-            session.send(fanOut.requests(), fanOut.newMerger());
-        } else {
-            session.send(SplitRead.perSlot(commits, fanOut, inClientProtocol(args, resp3)));
-        }
+                && !client.isServerBusy();
+        Request call = inClientProtocol(args, client.resp3());
+        return client.isInServer()
+                ? call.toBuilder()
+                        .option(isAtOnce ? Option.PER_PRIMARY : Option.SPLIT)
+                        .build()
+                : call;
     }
 
     /** The node tries the keys of several slots one by one, but a move between two is a transaction. */
@@ -128,21 +112,14 @@ final class DataCommands {
         client.blocked(true);
     }
 
-    /** Returns the request for the part of a command that is in one slot. */
-    static Request request(Args part, boolean resp3) {
-        Request verb = asVerb(part.command(), part.words());
-        return verb != null ? verb : inClientProtocol(part, resp3);
-    }
-
     /**
      * Reading or writing one string without options takes the short path: the verbs {@code GET} and {@code PUT}, which
      * need no executor. Returns null for anything else.
      */
     private static @Nullable Request asVerb(Command command, List<byte[]> words) {
         return switch (command.name()) {
-            case "get", "mget" ->
-                words.size() == 2 ? Request.of(Verb.GET, words.get(1), null) : null;
-            case "set", "mset" ->
+            case "get" -> words.size() == 2 ? Request.of(Verb.GET, words.get(1), null) : null;
+            case "set" ->
                 words.size() == 3 ? Request.of(Verb.PUT, words.get(1), words.get(2)) : null;
             default -> null;
         };

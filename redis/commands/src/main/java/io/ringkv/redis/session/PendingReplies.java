@@ -113,10 +113,6 @@ final class PendingReplies {
         }
     }
 
-    void moveOldestToEnd() {
-        queue.add(queue.remove());
-    }
-
     int size() {
         return queue.size();
     }
@@ -128,12 +124,6 @@ final class PendingReplies {
     /** Counts memory until the command that was added last has its reply. */
     void chargeNewest(long more) {
         queue.getLast().bytes += more;
-        bytes += more;
-    }
-
-    /** Counts memory until the oldest command has its reply. */
-    void chargeOldest(long more) {
-        queue.getFirst().bytes += more;
         bytes += more;
     }
 

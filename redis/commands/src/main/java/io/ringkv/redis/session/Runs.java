@@ -26,14 +26,18 @@ final class Runs {
         this.outbox = outbox;
     }
 
-    /** Whether a small command on keys can be a part of a run. A run has no options, and one output for all its commands. */
+    /**
+     * Whether a small command on keys can be a part of a run. A run has no options, and one output for all its commands. {@code OBJECT} would
+     * see the accesses of a run that is split afterwards.
+     */
     boolean accepts(Args command) {
         return client.sendsRuns()
                 && (client.isStrict() || client.database() != 0 && !client.readOnly())
                 && client.tracking() == null
                 && !client.noTouch()
                 && !client.isSilent()
-                && !command.blocks();
+                && !command.blocks()
+                && !command.name().startsWith("object|");
     }
 
     /** Returns the newest run if it has not been polled, has room, and nothing follows it; otherwise null. */
@@ -51,10 +55,11 @@ final class Runs {
                 client.resp3());
     }
 
-    /** Whether the reply is the output of all commands of the run, none of which has failed. */
-    static boolean isOutput(Reply reply) {
+    /** Whether the reply is the output of all commands of the run. A single command may have an error or a cursor instead. */
+    static boolean isOutput(Run run, Reply reply) {
         byte[] block = reply.block();
-        return block != null && reply.field("cursor") == null && block[0] != '-';
+        return block != null
+                && (run.size() > 1 || reply.field("cursor") == null && block[0] != '-');
     }
 
     void wasSplit(Run run) {

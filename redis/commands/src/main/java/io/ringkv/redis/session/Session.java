@@ -59,7 +59,6 @@ public final class Session {
     private final WallClock clock;
     private final Deque<Inbound> outbox = new ArrayDeque<>();
     private final PendingReplies pending;
-    private final SplitReads splitReads;
     private final Runs runs;
     private final Transaction transaction = new Transaction();
     private final ScriptRoutes scriptRoutes = new ScriptRoutes();
@@ -72,7 +71,6 @@ public final class Session {
     private boolean awaitsChunk;
     private boolean awaitsInvalidations;
     private boolean canFetchChunks = true;
-    private boolean hasInputEnded;
 
     /** Whether the last command was refused because of a script. */
     private boolean wasBusy;
@@ -97,7 +95,7 @@ public final class Session {
         this.mayHold = mayHold;
         this.clock = clock;
         this.pending = new PendingReplies(client);
-        this.splitReads = new SplitReads(outbox, pending);
+
         this.runs = new Runs(client, outbox);
         client.useSession(transaction, pending);
     }
@@ -262,7 +260,7 @@ public final class Session {
         } else {
             Run run = runs.begin(args);
             pending.add(run);
-            splitReads.send(run);
+            outbox.add(run);
         }
     }
 
@@ -342,15 +340,6 @@ public final class Session {
         }
     }
 
-    /** In the text protocol other requests bypass the session, so the codec keeps the order. */
-    void send(SplitRead read) {
-        if (client.usesText()) {
-            splitReads.sendUnordered(read);
-        } else {
-            splitReads.sendInOrder(read);
-        }
-    }
-
     /** Like {@link #send(List, ReplyHandler)}, but no further command is read until the reply is written. */
     void sendAndPause(List<Request> requests, ReplyHandler handler) throws RespException {
         // In a transaction, EXEC pauses instead.
@@ -362,7 +351,7 @@ public final class Session {
     /** Sends a request for the newest command. */
     void enqueue(Request request) {
         canFetchChunks &= request.verb() != Verb.QUIT;
-        splitReads.send(routed(request));
+        outbox.add(routed(request));
     }
 
     private Request routed(Request request) {
@@ -375,7 +364,7 @@ public final class Session {
         } else {
             pending.add(handler);
             canFetchChunks &= !closesConnection;
-            splitReads.send(Refusal.of(Reply.ok(), closesConnection));
+            outbox.add(Refusal.of(Reply.ok(), closesConnection));
         }
     }
 
@@ -385,36 +374,14 @@ public final class Session {
 
     /** Returns a placeholder that closes the connection with this error, for a caller that no longer {@linkplain #poll polls}. */
     public Refusal closeWith(String error) {
-        splitReads.stopRepeating();
+
         pending.add(ReplyHandlers.local(out -> out.error(error)));
         return Refusal.of(Reply.ok(), true);
-    }
-
-    /** Counts bytes that the oldest command keeps until its reply is complete. Returns false if there is no memory. */
-    boolean reserveForReply(long bytes) {
-        if (pending.heldBytes() + bytes >= LARGE_BYTES && !mayHold.test(heldBytes() + bytes)) {
-            return false;
-        }
-        pending.chargeOldest(bytes);
-        return true;
-    }
-
-    /** Gives back what {@link #reserveForReply} has counted. */
-    void releaseForReply(long bytes) {
-        pending.chargeOldest(-bytes);
-        // Shrinking the reservation always succeeds.
-        boolean unused = mayHold.test(heldBytes());
     }
 
     /** From now on, a reply that needs chunks is an error, because the caller will not send the requests for them. */
     public void disableChunks() {
         canFetchChunks = false;
-    }
-
-    /** From now on, the session {@linkplain #mustWait waits} while it may have more requests to send. */
-    public void endInput() {
-        disableChunks();
-        hasInputEnded = true;
     }
 
     boolean canFetchChunks() {
@@ -435,19 +402,9 @@ public final class Session {
         outbox.add(Refusal.raw(new byte[0], true));
     }
 
-    /** Whether the oldest command needs more requests: for the next chunk of its reply, or to repeat a read. */
+    /** Whether the oldest command needs the next chunk of its reply. */
     public boolean continuesCommand() {
-        return awaitsChunk || splitReads.hasUnsentRepetition();
-    }
-
-    /** Whether a read without a reply may need more requests. */
-    public boolean mayRepeatRead() {
-        return splitReads.hasReadsInFlight();
-    }
-
-    /** Whether the newest command has requests that cannot be polled yet. */
-    public boolean hasWaitingCommand() {
-        return splitReads.hasWaitingCommand();
+        return awaitsChunk;
     }
 
     /** Returns the next request or placeholder, or null. Each one must get its reply through {@link #write}, in order. */
@@ -466,8 +423,6 @@ public final class Session {
         return outbox.isEmpty()
                 && (awaitsChunk
                         || pausingCommands > 0
-                        || splitReads.hasWaitingCommand()
-                        || hasInputEnded && mayRepeatRead()
                         || login.waitsForUsers()
                         || pending.heldBytes() > PENDING_BYTES_MAX);
     }
@@ -506,7 +461,7 @@ public final class Session {
 
     private boolean accept(Reply reply, ByteBuf out) {
         Run run = pending.oldestRun();
-        if (run != null && !Runs.isOutput(reply)) {
+        if (run != null && !Runs.isOutput(run, reply)) {
             acceptSeparately(run, reply, out);
             return true;
         }

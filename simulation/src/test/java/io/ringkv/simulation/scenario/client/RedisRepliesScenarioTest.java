@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.access.Login;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
@@ -13,6 +14,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.RespCodec;
+import io.ringkv.redis.session.ClientState;
+import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.settings.SimSettings;
@@ -41,7 +44,12 @@ class RedisRepliesScenarioTest {
 
     /** Sends one command through the codec of a node's Redis port. */
     private String redis(SimHost node, String command) {
-        RespCodec codec = RespCodec.forClient(Limits.DEFAULT, () -> 0);
+        RespCodec codec = new RespCodec(
+                new ClientState(1, "", "", false, new CommandMonitor(() -> 0), true, () -> 0),
+                Login.ofServer(),
+                Limits.DEFAULT,
+                any -> true,
+                () -> 0);
         ByteBuf in = Unpooled.copiedBuffer(command + "\r\n", StandardCharsets.US_ASCII);
         Script.Connection connection = script.connect(node);
         int[] sent = {0};

@@ -2,6 +2,7 @@ package io.ringkv.simulation.scenario.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
@@ -17,10 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** With {@code relaxed}, a small command such as {@code MGET} or {@code DEL} of several slots reaches the node as one request. */
+/** With {@code relaxed}, the client's node splits a command such as {@code MGET} or {@code DEL} of several slots. */
 class PerPrimaryScenarioTest {
     private final Script script = new Script(Script.fewSlots(Rules.ALL).layout(Layout.RELAXED));
     private final TransactionSchedules cluster = new TransactionSchedules(script);
@@ -288,5 +293,97 @@ class PerPrimaryScenarioTest {
                 .build();
 
         assertThat(script.call(node, rename).errorCode()).isEqualTo("BAD_ARGUMENT");
+    }
+
+    private static String[] pairs(List<String> keys, String suffix) {
+        return keys.stream().flatMap(key -> Stream.of(key, key + suffix)).toArray(String[]::new);
+    }
+
+    @Test
+    void large_commands_keep_their_order_and_that_of_their_keys() {
+        List<String> keys = script.keys("key", 3_000);
+        String all = " " + String.join(" ", keys);
+
+        assertThat(pipeline(
+                        script.redis(node),
+                        "MSET " + String.join(" ", pairs(keys, "-old")),
+                        "MSET " + String.join(" ", pairs(keys, "")),
+                        "MGET" + all,
+                        "EXISTS" + all,
+                        "DEL" + all,
+                        "SET " + keys.get(2_999) + " last",
+                        "EXISTS" + all))
+                .containsExactly("OK", "OK", keys.toString(), "3000", "3000", "OK", "1");
+    }
+
+    @Test
+    void a_large_write_has_only_some_of_its_keys_in_flight() {
+        script.cluster().pause(cluster.nodeOfB);
+
+        script.redis(node).send("DEL " + String.join(" ", script.keys("key", 8_000)));
+        script.seconds(0.05);
+
+        assertThat(script.cluster().core(node).backlog().openRequests()).isBetween(2L, 2_000L);
+    }
+
+    @Test
+    void a_write_of_large_values_has_only_some_of_them_in_flight() {
+        List<String> keys = script.keys("key", 200).stream()
+                .filter(key -> script.primaryOf(key) == cluster.nodeOfB)
+                .collect(Collectors.toMap(
+                        key -> Slots.of(key.getBytes(StandardCharsets.UTF_8)),
+                        key -> key,
+                        (first, later) -> first))
+                .values()
+                .stream()
+                .toList();
+        script.cluster().pause(cluster.nodeOfB);
+
+        RedisClient client = script.redis(node).send("MSET", pairs(keys, "x".repeat(900_000)));
+        script.seconds(0.05);
+
+        assertThat(script.cluster().core(node).backlog().openRequests())
+                .isBetween(2L, keys.size() / 2L);
+        script.cluster().resume(cluster.nodeOfB);
+        assertThat(awaitReplies(client, 1)).containsExactly("OK");
+    }
+
+    @Test
+    void a_read_behind_a_repeated_one_sees_no_older_value() {
+        String ofB = keysOf(cluster.nodeOfB, 1).get(0);
+        String local = keysOf(node, 1).get(0);
+        RedisClient client = script.redis(node);
+        pipeline(client, "SET " + a + " old", "MGET " + a + " " + local);
+
+        // This node does not know the last transaction of the first read's other slot yet.
+        script.cutOneWay(cluster.nodeOfB, node);
+        client.send("MGET " + a + " " + ofB).send("MGET " + a + " " + local);
+        script.seconds(0.02);
+        script.redis(node, "SET " + a + " new");
+        script.heal();
+
+        assertThat(awaitReplies(client, 4)).endsWith("[new, nil]", "[new, nil]");
+    }
+
+    @Test
+    void a_write_with_too_much_for_one_slot_is_a_transaction() {
+        String[] words = IntStream.range(0, 50_000)
+                .mapToObj(i -> List.of(i == 0 ? a : "{" + b + "}same", "1"))
+                .flatMap(List::stream)
+                .toArray(String[]::new);
+        script.cluster().core(cluster.nodeOfB).diskFull(true);
+
+        assertThat(script.redis(node, "MSET", words)).startsWith("OOM ");
+        assertThat(script.redis(node, "GET " + a)).isEqualTo("nil");
+    }
+
+    @Test
+    void an_mget_whose_values_exceed_the_limit_of_a_reply_is_refused() {
+        List<String> keys = script.keys("key", 40);
+        keys.forEach(key -> script.redis(node, "SETRANGE " + key + " 500000 end"));
+
+        assertThat(script.redis(node, "MGET " + String.join(" ", keys)))
+                .startsWith("ERR the values are longer");
+        assertThat(script.cluster().core(node).backlog().openRequests()).isZero();
     }
 }

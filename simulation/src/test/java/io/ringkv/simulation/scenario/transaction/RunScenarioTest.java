@@ -142,6 +142,23 @@ class RunScenarioTest {
         addRounds();
 
         assertReplies(send(script.redis(node(atPrimary))));
+        assertThat(script.stat(primary(), "hits")).isEqualTo(4 * ROUNDS + 1);
+    }
+
+    @Test
+    void an_error_at_the_start_of_a_run_is_the_reply_of_one_command() {
+        String filter = "{" + keys.get(0) + "}filter";
+        RedisClient client = script.redis(primary());
+        add("BF.RESERVE " + filter + " 0.0001 1 NONSCALING", "OK");
+        add("BF.ADD " + filter + " first", 1);
+        assertReplies(send(client));
+
+        for (int i = 0; i < ROUNDS; i++) {
+            add("BF.ADD " + filter + " second", "ERR non scaling filter is full");
+        }
+        addRounds();
+
+        assertReplies(send(client));
     }
 
     @ParameterizedTest

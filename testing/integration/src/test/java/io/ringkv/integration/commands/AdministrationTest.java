@@ -278,8 +278,13 @@ class AdministrationTest {
     @Test
     void a_pause_of_writes_lets_reads_through_and_ends_on_request() throws IOException {
         try (RespWire writer = new RespWire(server.port(), Tool.TIMEOUT)) {
+            // Small replies make the connection form runs.
+            for (int i = 0; i < 20; i++) {
+                writer.call("EXISTS", "k");
+            }
             assertThat(call("CLIENT PAUSE 600000 WRITE")).isEqualTo(OK);
-            writer.send(RespWire.command(List.of("SET", "k", "v")));
+            writer.send("EXISTS k\r\nSET k v\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(writer.readReply()).isEqualTo(":0\r\n");
             for (int i = 0; i < 200; i++) {
                 assertThat(call("EXISTS k")).isEqualTo(":0\r\n");
             }

@@ -34,7 +34,7 @@ public final class Vocabulary {
             Option.CHECK_OOM,
             Option.PER_PRIMARY,
             Option.INDEX,
-            Option.LAST_COMMIT);
+            Option.SPLIT);
 
     private final Map<String, List<String>> commands = new LinkedHashMap<>();
     private final Map<String, List<String>> commandArguments;

@@ -1,35 +1,27 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.LastCommits;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Declaration;
-import io.ringkv.redis.session.LastCommits;
-import io.ringkv.redis.session.ReplyHandlers;
-import io.ringkv.redis.session.SplitCommand;
-import io.ringkv.redis.wire.RespValue;
-import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -38,7 +30,6 @@ import java.util.function.Consumer;
  */
 final class CommandSplitter {
     private static final int NO_PRIMARY = -1;
-    private static final int BUFFER_BYTES_RETAINED = 64 << 10;
 
     private final String self;
     private final DurableView views;
@@ -50,8 +41,6 @@ final class CommandSplitter {
     private final MultiSlotReader local;
     private final OperationReplies replies;
     private final LastCommits commits;
-    private final RespWriter writer = new RespWriter();
-    private final ByteBuf merged = Unpooled.buffer();
 
     CommandSplitter(
             String self,
@@ -87,9 +76,7 @@ final class CommandSplitter {
                 whole,
                 bySlot,
                 new PartReplies(
-                        bySlot.size(),
-                        replies,
-                        all -> replies.complete(whole, outcomeOfWrite(bySlot, all))));
+                        bySlot.size(), replies, all -> replies.complete(whole, bySlot.merge(all))));
         List<String> primaries = new ArrayList<>();
         int[] destinations = new int[bySlot.size()];
         for (int part = 0; part < destinations.length; part++) {
@@ -123,35 +110,9 @@ final class CommandSplitter {
         return Arrays.copyOf(indexes, count);
     }
 
-    /** An ordinary error promises that nothing was applied. {@code WAIT} reports the fewest acknowledgements of any part. */
-    private Reply outcomeOfWrite(SplitCommand split, List<Reply> parts) {
-        Reply error = null;
-        String fewestAcks = null;
-        boolean isAnyApplied = false;
-        for (Reply part : parts) {
-            String failure = part.isError() ? null : RespValue.errorIn(part.block());
-            Reply reply = failure == null ? part : Reply.error(ErrorCode.COMMAND_FAILED, failure);
-            String acks = reply.field("acks");
-            isAnyApplied |= !reply.isError();
-            if (reply.isError() && (error == null || reply.errorClass() == ErrorClass.UNKNOWN)) {
-                error = reply;
-            } else if (acks != null && (fewestAcks == null || acks.compareTo(fewestAcks) < 0)) {
-                fewestAcks = acks;
-            }
-        }
-        if (error == null) {
-            Reply whole = merge(split, parts);
-            return fewestAcks == null ? whole : whole.with("acks", fewestAcks);
-        }
-        return !isAnyApplied || error.errorClass() == ErrorClass.UNKNOWN
-                ? error
-                : Reply.error(
-                        ErrorCode.TIMEOUT, ReplyHandlers.partlyApplied(ReplyHandlers.error(error)));
-    }
-
     /**
      * A read has one {@linkplain MultiSlotReader batch} for each primary. Nothing waits or is retried here. The reply is a conflict if a batch could
-     * overtake an earlier request of its client, if one has failed, or if they may have seen half of a transaction (rule X10).
+     * overtake an earlier request of its client, or if one has failed. The caller checks the {@link LastCommits}.
      */
     void read(long now, Operation operation) {
         Args args = operation.command().args();
@@ -173,15 +134,12 @@ final class CommandSplitter {
             return;
         }
         // One primary reads all of its keys at the same moment.
-        boolean mayBeTorn = primaries.size() > 1;
-        @Nullable Version[] knownBefore = new Version[mayBeTorn ? slots.length : 0];
-        for (int key = 0; key < knownBefore.length; key++) {
-            knownBefore[key] = commits.of(slots[key]);
-        }
+        boolean mayBeTorn = primaries.size() > 1 || whole.route().reportsLastCommit();
         PartReplies parts = new PartReplies(
                 split.size(),
                 replies,
-                all -> replies.complete(operation, outcomeOfRead(split, all, slots, knownBefore)));
+                all -> replies.complete(
+                        operation, outcomeOfRead(split, all, mayBeTorn ? slots : new int[0])));
         Route route = mayBeTorn ? whole.route().withLastCommit() : whole.route();
         for (int i = 0; i < primaries.size(); i++) {
             Args part = split.commandOf(i);
@@ -244,20 +202,9 @@ final class CommandSplitter {
         return !command.writes() || gains;
     }
 
-    private Reply outcomeOfRead(
-            SplitCommand split, List<Reply> parts, int[] slots, @Nullable Version[] knownBefore) {
+    /** @param slots those of the keys, if the parts report their last commits */
+    private Reply outcomeOfRead(SplitCommand split, List<Reply> parts, int[] slots) {
         boolean conflicts = false;
-        int[] checked = new int[parts.size()];
-        for (int key = knownBefore.length - 1; key >= 0; key--) {
-            int part = split.partOf(key);
-            byte[] block = parts.get(part).block();
-            Version reported =
-                    block == null ? null : MultiSlotReader.lastCommitIn(block, checked[part]++);
-            if (reported != null && !reported.equals(knownBefore[key])) {
-                commits.learn(slots[key], reported);
-                conflicts = true;
-            }
-        }
         for (Reply part : parts) {
             // A timeout is final, so that the client does not wait for it once per attempt.
             if (part.isError(ErrorCode.UNAVAILABLE)) {
@@ -265,15 +212,17 @@ final class CommandSplitter {
             }
             conflicts |= !part.isOk();
         }
-        return conflicts
-                ? Reply.conflict()
-                : parts.size() == 1 ? parts.get(0) : merge(split, parts);
-    }
-
-    private Reply merge(SplitCommand split, List<Reply> parts) {
-        split.merge(parts, writer.to(merged.clear(), false));
-        Reply reply = Reply.ok().withBlock(ByteBufUtil.getBytes(merged));
-        merged.capacity(Math.min(merged.capacity(), BUFFER_BYTES_RETAINED));
-        return reply;
+        if (conflicts) {
+            return Reply.conflict();
+        }
+        int[] checked = new int[parts.size()];
+        for (int key = slots.length - 1; key >= 0; key--) {
+            int part = split.partOf(key);
+            commits.learn(
+                    slots[key],
+                    MultiSlotReader.lastCommitIn(
+                            Objects.requireNonNull(parts.get(part).block()), checked[part]++));
+        }
+        return slots.length == 0 ? parts.get(0) : split.merge(parts);
     }
 }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.execution.write.WriteGroups;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -19,8 +20,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Admits the data requests that arrive, prefetches them in batches, and passes each to its router: {@link OrderedRequests} or
- * {@link SlotRequests}.
+ * Admits the data requests that arrive, prefetches them in batches, and passes each to its router: {@link OrderedRequests},
+ * {@link SplitRequests} or {@link SlotRequests}.
  */
 public final class DataRequests {
 
@@ -34,6 +35,7 @@ public final class DataRequests {
     private final OrderedRequests ordered;
     private final PrimaryExecutor executor;
 
+    private final SplitRequests splits;
     private final CommandSplitter splitter;
     private final CombinedAttempts combined;
 
@@ -49,6 +51,7 @@ public final class DataRequests {
             OrderedRequests ordered,
             SlotRequests slots,
             PrimaryExecutor executor,
+            SplitRequests splits,
             CommandSplitter splitter,
             CombinedAttempts combined,
             LoadMeter load) {
@@ -60,6 +63,7 @@ public final class DataRequests {
         this.ordered = ordered;
         this.slots = slots;
         this.executor = executor;
+        this.splits = splits;
         this.splitter = splitter;
         this.combined = combined;
         this.load = load;
@@ -98,6 +102,11 @@ public final class DataRequests {
         if (request.isCrossSlot() && !request.isOrdered()) {
             routeArrivals(now);
             slots.add(now, operation);
+            return;
+        }
+        if (request.isSplit()) {
+            routeArrivals(now);
+            splits.add(now, operation, part -> arrive(now, part));
             return;
         }
         if (request.isPerPrimary()) {
@@ -147,6 +156,14 @@ public final class DataRequests {
         }
     }
 
+    /** Sends the next parts of the split commands. */
+    void continueSplits(long now) {
+        for (int left = splits.readyCount(); left > 0; left--) {
+            splits.sendNext(now, part -> arrive(now, part));
+            routeArrivals(now);
+        }
+    }
+
     private void dispatch(long now, Operation operation) {
         if (operation.request().isOrdered()) {
             ordered.add(now, operation);
@@ -184,6 +201,7 @@ public final class DataRequests {
      */
     public void abandon(long connection) {
         ordered.abandon(connection);
+        splits.abandon(connection);
         combined.handOverAll(connection);
         forwarder.abandon(connection);
         slots.abandon(connection);

@@ -32,8 +32,6 @@ final class LocalReads {
 
     private final ReadRepairQueue readRepairQueue;
     private final ClusterClock clock;
-    private long count;
-    private long hits;
 
     LocalReads(
             NodeConfig config,
@@ -51,25 +49,6 @@ final class LocalReads {
 
         this.readRepairQueue = readRepairQueue;
         this.clock = clock;
-    }
-
-    /** Returns the number of reads that this process has executed as a primary. */
-    long count() {
-        return count;
-    }
-
-    /** Returns the number of these reads that found their key. */
-    long hits() {
-        return hits;
-    }
-
-    void countRead(boolean isHit) {
-        count++;
-        hits += isHit ? 1 : 0;
-    }
-
-    long misses() {
-        return count - hits;
     }
 
     /**
@@ -126,7 +105,7 @@ final class LocalReads {
     Row readRow(long now, PrimaryRole role, Key key, Rows.Need need) {
         Row row = writes.internal.expireIfDue(
                 now, role, key, rows.find(role.slotNumber(), key, need));
-        countRead(row != null && row.holdsKey());
+        writes.readCounts.add(row != null && row.holdsKey());
         return row;
     }
 

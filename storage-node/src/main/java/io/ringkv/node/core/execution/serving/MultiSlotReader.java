@@ -11,6 +11,7 @@ import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.Operation;

@@ -6,6 +6,7 @@ import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
@@ -17,7 +18,6 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Declaration;
-import io.ringkv.redis.session.SplitCommand;
 
 import org.jspecify.annotations.Nullable;
 

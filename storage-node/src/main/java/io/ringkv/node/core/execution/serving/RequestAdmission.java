@@ -32,9 +32,9 @@ final class RequestAdmission {
     private static final Reply RESERVED_KEY =
             Reply.error(ErrorCode.BAD_KEY, PageKeys.RESERVED + "; nothing was applied");
 
-    private static final Reply NOT_PER_PRIMARY = Reply.error(
+    private static final Reply NOT_SPLIT = Reply.error(
             ErrorCode.BAD_ARGUMENT,
-            "--per-primary is only for a small MGET, MSET, EXISTS, TOUCH, DEL or UNLINK without other options; nothing was applied");
+            "only MGET, MSET, EXISTS, TOUCH, DEL and UNLINK are split, and --per-primary needs a small one without other options; nothing was applied");
 
     private static final Route SPLIT_WRITE = Route.DEFAULT.with(Route.Scope.PER_PRIMARY);
 
@@ -73,8 +73,8 @@ final class RequestAdmission {
             replies.send(connection, sequence, e.reply());
             return null;
         }
-        if (request.isPerPrimary() && !maySplit(request, forwarded)) {
-            replies.send(connection, sequence, NOT_PER_PRIMARY);
+        if ((request.isSplit() || request.isPerPrimary()) && !maySplit(request, forwarded)) {
+            replies.send(connection, sequence, NOT_SPLIT);
             return null;
         }
         int slot = request.slot();
@@ -103,8 +103,7 @@ final class RequestAdmission {
         Operation scoped = withScope(operation);
         Reply refusal = scoped == null ? OperationReplies.CROSS_SLOT : refusalOf(request);
         if (refusal != null) {
-            // The requests per slot may be allowed, or else they get the error.
-            replies.complete(operation, request.isPerPrimary() ? Reply.conflict() : refusal);
+            replies.complete(operation, refusal);
             return null;
         }
         if (replies.inFlight() > config.bounds().openOperationsMax()) {
@@ -120,7 +119,8 @@ final class RequestAdmission {
     /** Decides whether the operation runs as a cross-slot transaction. Returns null if it would have to, but may not. */
     private @Nullable Operation withScope(Operation operation) {
         DataRequest request = operation.request();
-        if (request.isPerPrimary()
+        if (request.isSplit()
+                || request.isPerPrimary()
                 || request.isRun()
                 || request.route().scope() == Route.Scope.LOOKUP
                 || request.isCrossSlot() && allowsCrossSlot(operation)) {
@@ -148,16 +148,16 @@ final class RequestAdmission {
 
     private static boolean maySplit(DataRequest request, @Nullable Forwarded forwarded) {
         if (!(request.action() instanceof CommandAction command)
-                || !PerPrimaryRequests.accepts(command.args())
-                || !request.isPlain()) {
+                || command.args().command().merge() == null) {
             return false;
         }
-        if (forwarded != null) {
-            return !command.writes() || forwarded.attempt() != null;
-        }
-        return command.writes()
-                ? request.route().equals(SPLIT_WRITE)
-                : !request.route().reportsLastCommit();
+        return request.isSplit()
+                || PerPrimaryRequests.accepts(command.args())
+                        && request.isPlain()
+                        && (!command.writes()
+                                || (forwarded == null
+                                        ? request.route().equals(SPLIT_WRITE)
+                                        : forwarded.attempt() != null));
     }
 
     /** A client that follows redirects expects each node to serve only its own slots. */

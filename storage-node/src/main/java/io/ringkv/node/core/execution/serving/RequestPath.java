@@ -7,13 +7,14 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.script.ScriptTable;
+import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.execution.write.WritePath;
+import io.ringkv.node.core.request.model.LastCommits;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
 import io.ringkv.node.core.request.pending.RequestNumbers;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.Reply;
-import io.ringkv.redis.session.LastCommits;
 
 /**
  * Builds and wires the components that a data request passes, and gives them their events. {@code
@@ -38,7 +39,8 @@ public final class RequestPath implements StatsSource {
     private final AttemptGate gate;
     private final Forwarder forwarder;
     private final OrderedRequests ordered;
-    private final LocalReads localReads;
+    private final SplitRequests splits;
+
     private final Redirects redirects;
     private final RequestAdmission admission;
 
@@ -51,7 +53,7 @@ public final class RequestPath implements StatsSource {
         DurableView views = cluster.views();
         Peers peers = cluster.peers();
         cache = storage.cache();
-        load = new LoadMeter(ports.network()::cpuNanos);
+
         ownIds = new OwnRequestIds(cluster.clock(), ports.random(), config.timing());
         numbers = new RequestNumbers(ports.random(), peers, cluster.frames(), cache);
         forwarder = new Forwarder(config.rules(), views, replies, cluster.frames(), numbers);
@@ -72,6 +74,7 @@ public final class RequestPath implements StatsSource {
                 cluster.broker(),
                 reads,
                 replies);
+        load = writes.load;
         intents = new PendingIntents(writes.deferred);
         scripts = new ScriptTable(
                 peers,
@@ -83,7 +86,7 @@ public final class RequestPath implements StatsSource {
                 config.bounds());
         redirects = new Redirects(config, views, replies);
         admission = new RequestAdmission(config, replies, scripts, redirects);
-        localReads = new LocalReads(
+        LocalReads localReads = new LocalReads(
                 config,
                 storage.rows(),
                 writes,
@@ -129,6 +132,8 @@ public final class RequestPath implements StatsSource {
                 new GroupExecutor(views, storage, held, executor, replies, load),
                 slots,
                 replies);
+        splits = new SplitRequests(
+                new PendingSplit.Context(admission, replies, lastCommits, config.bounds()));
         data = new DataRequests(
                 storage,
                 admission,
@@ -137,6 +142,7 @@ public final class RequestPath implements StatsSource {
                 ordered,
                 slots,
                 executor,
+                splits,
                 new CommandSplitter(
                         config.id(),
                         cluster,
@@ -151,11 +157,6 @@ public final class RequestPath implements StatsSource {
                 load);
         pauses = new WritePauses(config.rules(), slots);
 
-        writes.consistencyGroup.onRead(localReads::countRead);
-        writes.consistencyGroup.onTransaction(slot -> {
-            load.countRequests(slot, -1);
-            load.countTransaction(slot);
-        });
         writes.longOperations.setListener(slots);
         peers.listen(numbers);
     }
@@ -169,15 +170,16 @@ public final class RequestPath implements StatsSource {
 
     /** Returns the number of requests that this node has executed as a primary since the process started. */
     public long served() {
-        return localReads.count() + writes.committer.count();
+        return writes.readCounts.reads() + writes.committer.count();
     }
 
     @Override
     public Reply addStats(Reply stats) {
         return held.addStats(stats.withItem(StatsSource.count("writes", writes.committer.count()))
-                .withItem(StatsSource.count("reads", localReads.count()))
-                .withItem(StatsSource.count("hits", localReads.hits()))
-                .withItem(StatsSource.count("misses", localReads.misses()))
+                .withItem(StatsSource.count("reads", writes.readCounts.reads()))
+                .withItem(StatsSource.count("hits", writes.readCounts.hits()))
+                .withItem(StatsSource.count(
+                        "misses", writes.readCounts.reads() - writes.readCounts.hits()))
                 .withItem(StatsSource.count("cached-scripts", scripts.count()))
                 .withItem(StatsSource.count("forwarded", forwarder.remoteCount())));
     }
@@ -205,6 +207,7 @@ public final class RequestPath implements StatsSource {
     public boolean hasPendingWork() {
         return forwarder.hasReleasedSlots()
                 || ordered.hasPendingWork()
+                || splits.readyCount() > 0
                 || writes.longOperations.hasPendingWork()
                 || writes.deferred.hasPendingWork();
     }
@@ -221,6 +224,7 @@ public final class RequestPath implements StatsSource {
     /** Routes the requests that are ready. Call it before the turn's records are sent. */
     public void beginTurnEnd(long now) {
         data.routeArrivals(now);
+        data.continueSplits(now);
         ordered.sendReady(now);
         if (forwarder.hasReleasedSlots()) {
             slots.retryWaiting(now);

@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Handshakes;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.execution.write.LongOperations;
 import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.replication.primary.PrimaryRole;

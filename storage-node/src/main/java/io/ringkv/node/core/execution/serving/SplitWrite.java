@@ -1,16 +1,17 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.ringkv.node.core.request.codec.RequestParser;
 import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.model.Origin;
 import io.ringkv.node.core.request.model.Route;
+import io.ringkv.node.core.request.model.VerbAction;
+import io.ringkv.node.core.request.model.VerbOptions;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.redis.session.SplitCommand;
+import io.ringkv.redis.command.Args;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +26,12 @@ record SplitWrite(Operation whole, SplitCommand bySlot, PartReplies replies) {
         return new Key(slotOf(part), bySlot.firstKeyOf(part));
     }
 
+    /** A single pair of {@code MSET} needs no evaluator. */
     DataRequest requestOf(int part) {
-        Request request = bySlot.requestOf(part, false);
-        Action action = request.verb() == Verb.CALL
-                ? RequestParser.commandOf(request)
-                : RequestParser.verbOf(request);
+        Args args = bySlot.commandOf(part);
+        Action action = args.name().equals("mset") && args.keys().size() == 1
+                ? new VerbAction(Verb.PUT, args.bytes(1), args.bytes(2), VerbOptions.NONE)
+                : new CommandAction(args, false);
         return new DataRequest(action, Route.DEFAULT, Origin.DEFAULT);
     }
 

@@ -9,6 +9,7 @@ import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
+import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -32,12 +33,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
 /** Evaluates a command, script or batch on any slots of the consistency group, within one time slice (rule O1). */
-public final class GroupEvaluator {
+final class GroupEvaluator {
     /** With these costs, a time slice reads about 4,000 small rows, or 8 MiB. */
     private static final int STEPS_PER_ROW = 6;
 
@@ -52,8 +51,8 @@ public final class GroupEvaluator {
     private final Audience audience;
     private final CommandEngine engine;
     private final Predicate<PrimaryRole> isLocked;
-    private Consumer<Boolean> onRead = exists -> {};
-    private IntConsumer onTransaction = slot -> {};
+    private final ReadCounts readCounts;
+    private final LoadMeter load;
 
     GroupEvaluator(
             RoleTable roles,
@@ -61,7 +60,11 @@ public final class GroupEvaluator {
             AccessTimes accessTimes,
             Audience audience,
             CommandEngine engine,
-            Predicate<PrimaryRole> isLocked) {
+            Predicate<PrimaryRole> isLocked,
+            ReadCounts readCounts,
+            LoadMeter load) {
+        this.readCounts = readCounts;
+        this.load = load;
         this.roles = roles;
         this.rows = rows;
         this.prefetch = new KeyPrefetch(roles, rows);
@@ -97,7 +100,7 @@ public final class GroupEvaluator {
             Reply reply = CommandEvaluator.evaluate(operation.request(), store, engine, budget);
             boolean isMarked = !reply.isError() && crossesSlots(operation, store);
             if (isMarked) {
-                onTransaction.accept(operation.slot());
+                load.recountAsTransaction(operation.slot());
             }
             return new CommandEvaluator.Decision(
                     firstRows,
@@ -140,16 +143,6 @@ public final class GroupEvaluator {
 
     private static boolean crossesSlots(Operation operation, GroupStore store) {
         return operation.request().isCrossSlot() || store.hasUsedOtherSlots();
-    }
-
-    /** Sets the action for each operation that has used several slots. It gets the first one. */
-    public void onTransaction(IntConsumer action) {
-        onTransaction = action;
-    }
-
-    /** Sets the action for each key that a read uses, unless it was counted on its arrival. It gets whether the key exists. */
-    public void onRead(Consumer<Boolean> action) {
-        onRead = action;
     }
 
     private final class OtherSlots implements GroupStore.Source {
@@ -222,7 +215,7 @@ public final class GroupEvaluator {
 
         @Override
         public void countRead(boolean exists) {
-            onRead.accept(exists);
+            readCounts.add(exists);
         }
 
         /** Each buffer bounds only its own rows. */

@@ -1,7 +1,5 @@
 package io.ringkv.node.core.execution.write;
 
-import io.netty.util.collection.IntObjectHashMap;
-import io.netty.util.collection.IntObjectMap;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.MultiSlotStore;
@@ -20,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -59,7 +59,7 @@ final class GroupStore extends MultiSlotStore {
     private final Source source;
     private final BooleanSupplier isExhausted;
     private final long seed;
-    private final IntObjectMap<UsedSlot> slots = new IntObjectHashMap<>(32);
+    private final Map<Integer, UsedSlot> slots = new LinkedHashMap<>(32);
     private final List<SlotBuffer> others = new ArrayList<>();
     private final List<OperationRows> allRows = new ArrayList<>();
 

@@ -4,6 +4,7 @@ import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
+import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Action;
@@ -54,13 +55,16 @@ public final class WriteGroups {
     private final Committer committer;
     private final GroupEvaluator consistencyGroup;
     private final AccessTimes accessTimes;
+    private final ReadCounts readCounts;
     private @Nullable Command lastCommand;
 
     WriteGroups(
             CommandRunner commands,
             Committer committer,
             GroupEvaluator consistencyGroup,
-            AccessTimes accessTimes) {
+            AccessTimes accessTimes,
+            ReadCounts readCounts) {
+        this.readCounts = readCounts;
         this.consistencyGroup = consistencyGroup;
         this.commands = commands;
         this.committer = committer;
@@ -132,8 +136,10 @@ public final class WriteGroups {
         GroupStore ofSlots = first.request().isCrossSlot() || first.request().isRun()
                 ? consistencyGroup.newStore(now, first, ofSlot, budget::isExhausted)
                 : null;
+        Runnable uncountReads = readCounts.undo();
         if (!evaluate(
                 now, operations, mayJoin, ofSlots == null ? ofSlot : ofSlots, budget, replies)) {
+            uncountReads.run();
             return replies.size() < 2
                     ? 0
                     : execute(now, operations.subList(0, replies.size()), role);
@@ -150,6 +156,7 @@ public final class WriteGroups {
             return 1;
         }
         if (!committer.admitsFurtherSlots(others)) {
+            uncountReads.run();
             return 0;
         }
         if (!first.request().isRun()) {

@@ -6,6 +6,7 @@ import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
+import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.LibraryStates;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -37,7 +38,8 @@ public final class WritePath {
     public final MaintenanceLocks maintenanceLocks = new MaintenanceLocks();
     public final BackgroundRunner background;
     public final LongOperations longOperations;
-    public final GroupEvaluator consistencyGroup;
+    public final ReadCounts readCounts = new ReadCounts();
+    public final LoadMeter load;
     public final CommandRunner commands;
     public final WriteGroups groups;
     public final Writes single;
@@ -78,8 +80,9 @@ public final class WritePath {
         background = new BackgroundRunner(ports, bounds, views, messages);
         longOperations = new LongOperations(
                 ports, background, bounds, rows, keyLists, views, clock, replies, committer);
-        consistencyGroup =
-                new GroupEvaluator(roles, rows, accessTimes, messages, engine, this::isLocked);
+        load = new LoadMeter(ports.network()::cpuNanos);
+        GroupEvaluator consistencyGroup = new GroupEvaluator(
+                roles, rows, accessTimes, messages, engine, this::isLocked, readCounts, load);
         commands = new CommandRunner(
                 rows,
                 committer,
@@ -94,7 +97,7 @@ public final class WritePath {
                 consistencyGroup);
         longOperations.writeWith(
                 commands, () -> new CommandEngine(bounds, ports.memory(), libraries));
-        groups = new WriteGroups(commands, committer, consistencyGroup, accessTimes);
+        groups = new WriteGroups(commands, committer, consistencyGroup, accessTimes, readCounts);
         single = new Writes(rows, committer, internal, commands, replies, clock);
     }
 

@@ -142,7 +142,7 @@ public final class RequestParser {
                 level == null ? Level.QUORUM : Level.valueOf(level.toUpperCase(Locale.ROOT)),
                 scopeOf(request),
                 false,
-                request.has(Option.LAST_COMMIT),
+                false,
                 request.has(Option.FORWARDED),
                 request.longOption(Option.EPOCH, Route.NO_EPOCH),
                 new Timeout(request.nanosOption(Option.TIMEOUT, -1), factor));
@@ -151,6 +151,9 @@ public final class RequestParser {
     private static Route.Scope scopeOf(Request request) {
         if (request.has(Option.CROSS_SLOT)) {
             return Route.Scope.CROSS_SLOT;
+        }
+        if (request.has(Option.SPLIT)) {
+            return Route.Scope.SPLIT;
         }
         return request.has(Option.PER_PRIMARY) ? Route.Scope.PER_PRIMARY : Route.Scope.SLOT;
     }

@@ -50,6 +50,10 @@ public record DataRequest(Action action, Route route, Origin origin) {
         return route.scope() == Route.Scope.PER_PRIMARY;
     }
 
+    public boolean isSplit() {
+        return route.scope() == Route.Scope.SPLIT;
+    }
+
     public boolean isRun() {
         return action instanceof RunAction;
     }

@@ -23,7 +23,9 @@ public record Route(
         SLOT,
         /** The transaction manager executes it. */
         CROSS_SLOT,
-        /** The client's node splits a command such as {@code MGET} or {@code DEL}. */
+        /** The client's node splits a command such as {@code MGET} or {@code DEL}, and sends its parts in steps. */
+        SPLIT,
+        /** Like {@link #SPLIT}, for a small command or part that is sent at once. */
         PER_PRIMARY,
         /** Like {@link #SLOT}, for a request that has used up a time slice in the consistency group already. */
         BACKGROUND,

@@ -62,6 +62,10 @@ public final class OperationReplies {
     @FunctionalInterface
     public interface OfPart extends Consumer<Reply> {}
 
+    /** Takes the reply to a step of a split command. A step counts as requests in flight, but its memory is that of the whole. */
+    @FunctionalInterface
+    public interface OfStep extends Consumer<Reply> {}
+
     private record Address(
             long connection,
             long sequence,
@@ -115,8 +119,8 @@ public final class OperationReplies {
 
     /** Counts a new operation. Returns false if there is no memory for it, in which case it has been refused. */
     public boolean tryAdmit(Operation operation) {
-        long bytes = bytesOf(operation.action(), weightOf(operation));
-        Reply refusal = operation.isForwarded()
+        long bytes = bytesOf(operation, weightOf(operation));
+        Reply refusal = operation.isForwarded() || operation.request().isSplit()
                 ? null
                 : messageLimit.get().refusalOf(operation.action().bytes());
         refusal = refusal != null || requestMemory.admits(bytes) ? refusal : requestMemory.refuse();
@@ -132,14 +136,14 @@ public final class OperationReplies {
     public void count(Operation operation) {
         int weight = weightOf(operation);
         inFlight += weight;
-        requestMemory.add(bytesOf(operation.action(), weight));
+        requestMemory.add(bytesOf(operation, weight));
     }
 
     /** Stops counting an operation, which is completed or replaced. */
     public void uncount(Operation operation) {
         int weight = weightOf(operation);
         inFlight -= weight;
-        requestMemory.release(bytesOf(operation.action(), weight));
+        requestMemory.release(bytesOf(operation, weight));
         InvariantViolation.require(inFlight >= 0, "every operation is answered once");
     }
 
@@ -153,8 +157,9 @@ public final class OperationReplies {
                 : 1;
     }
 
-    private static long bytesOf(Action action, long weight) {
-        return weight == 0
+    private static long bytesOf(Operation operation, long weight) {
+        Action action = operation.action();
+        return weight == 0 || operation.onReply() instanceof OfStep
                 ? 0
                 : weight * REQUEST_BYTES + action.bytes() + WORD_BYTES * action.wordCount();
     }
@@ -173,22 +178,26 @@ public final class OperationReplies {
         return replyBytes <= SMALL_REPLY_BYTES || replyMemory.admits(replyBytes);
     }
 
-    /** Refuses an operation that has had no effect yet, unless a reply of this size can wait for the replicas. */
-    public boolean refuseIfCannotHold(Operation operation, long replyBytes) {
-        boolean fits = canHold(replyBytes);
-        if (!fits) {
-            complete(operation, replyMemory.refuse());
-        }
-        return !fits;
+    /** Returns null if a reply of this size can wait. */
+    public @Nullable Reply refusalToHold(long replyBytes) {
+        return canHold(replyBytes) ? null : replyMemory.refuse();
     }
 
-    /** Refuses an operation that has had no effect yet, if another node could not take its reply. */
-    public boolean refuseIfTooLong(Operation operation, long replyBytes) {
-        Reply refusal = messageLimit.get().refusalOf(replyBytes);
+    /** Refuses an operation that has had no effect yet, unless a reply of this size can wait for the replicas. */
+    public boolean refuseIfCannotHold(Operation operation, long replyBytes) {
+        return refuse(operation, refusalToHold(replyBytes));
+    }
+
+    private boolean refuse(Operation operation, @Nullable Reply refusal) {
         if (refusal != null) {
             complete(operation, refusal);
         }
         return refusal != null;
+    }
+
+    /** Refuses an operation that has had no effect yet, if another node could not take its reply. */
+    public boolean refuseIfTooLong(Operation operation, long replyBytes) {
+        return refuse(operation, messageLimit.get().refusalOf(replyBytes));
     }
 
     /** Reserves the memory of a reply while it waits for the replicas. */

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.request.model.LastCommits;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -14,7 +15,6 @@ import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.session.LastCommits;
 
 import org.jspecify.annotations.Nullable;
 

@@ -16,6 +16,7 @@ import io.ringkv.node.core.config.StatsSource;
 import io.ringkv.node.core.execution.serving.DataRequests;
 import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.model.DataRequest;
+import io.ringkv.node.core.request.model.LastCommits;
 import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
@@ -29,7 +30,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.session.LastCommits;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.blocking;
 
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.model.LastCommits;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.session.LastCommits;
 
 import org.jspecify.annotations.Nullable;
 

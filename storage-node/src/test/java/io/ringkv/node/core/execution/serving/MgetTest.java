@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.node.core.ScriptedPrimary;
-import io.ringkv.protocol.ErrorCode;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,7 @@ class MgetTest {
     void it_waits_for_the_commit_of_the_rows_that_it_has_read() {
         ScriptedPrimary primary = ScriptedPrimary.create();
         primary.send("PUT --epoch=5 " + KEY + " new");
-        primary.send("CALL --per-primary" + MGET);
+        primary.send("CALL --split" + MGET);
 
         primary.node.confirms("n2");
         assertThat(primary.node.clientReplies()).isEmpty();
@@ -27,13 +26,5 @@ class MgetTest {
         primary.acknowledgeAll();
         primary.node.seconds(0.01);
         assertThat(primary.node.lastClientReply().block()).asString(UTF_8).contains("new");
-    }
-
-    @Test
-    void only_another_node_gets_the_last_commits_after_the_values() {
-        ScriptedPrimary primary = ScriptedPrimary.create();
-
-        assertThat(primary.execute("CALL --per-primary --last-commit" + MGET).errorCode())
-                .isEqualTo(ErrorCode.BAD_ARGUMENT.name());
     }
 }

@@ -11,6 +11,7 @@ import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.model.WaiterAttempt;
 import io.ringkv.node.core.request.pending.TextRequests;
@@ -58,7 +59,8 @@ class RequestFrameTest {
         parts.set(1, ((ScriptAction) parts.get(1)).pinned("abc"));
         return List.of(
                 entry("GET k"),
-                entry("GET --db=3 --last-commit k"),
+                entry(new DataRequest(
+                        typed("GET k").action(), Route.in(3).withLastCommit(), Origin.DEFAULT)),
                 new RequestFrame.Entry(
                         typed("PUT k v"),
                         new Forwarded(7, HEADER.timeoutNanos(), 0, 0, attempt, false)),
@@ -80,8 +82,7 @@ class RequestFrameTest {
                 ofClient(5, withIdOfNode("RENAME --cross-slot" + ID + " k other", true)),
                 entry("CALL --cursor=1f LRANGE k 0 -1"),
                 ofWaiter("CALL BLPOP k 0", new WaiterAttempt(0, 0, null)),
-                ofWaiter(
-                        "CALL --last-commit BLPOP k 0", new WaiterAttempt(4, 5, new Version(3, 4))),
+                ofWaiter("CALL BLPOP k 0", new WaiterAttempt(4, 5, new Version(3, 4))),
                 entry(withIdOfNode(
                         script("--read-only --report=all" + ID, "evalsha", "abc"), false)),
                 entry(pinned.with(((ScriptAction) pinned.action()).pinned("abc"))),
@@ -124,7 +125,9 @@ class RequestFrameTest {
     }
 
     private static RequestFrame.Entry ofWaiter(String line, WaiterAttempt waiter) {
-        return entry(typed(line).with(new Origin(null, waiter, null, 0, true)));
+        Route route = waiter.since() == null ? Route.DEFAULT : Route.DEFAULT.withLastCommit();
+        return entry(new DataRequest(
+                typed(line).action(), route, new Origin(null, waiter, null, 0, true)));
     }
 
     private static DataRequest withIdOfNode(String line, boolean alwaysStores) {

@@ -12,9 +12,13 @@ import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.request.codec.ParsedLines;
 import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.codec.RequestFrame;
+import io.ringkv.node.core.request.model.Action;
+import io.ringkv.node.core.request.model.CommandAction;
+import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
+import io.ringkv.node.core.request.model.Origin;
+import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.retry.Attempt;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.RedisCommands;
@@ -37,15 +41,14 @@ class ForwardedReadTest {
 
     /** Returns whether the reply came in the same turn. */
     private boolean forwardGet(long epoch, @Nullable Attempt attempt) {
-        return forward(Request.of(Verb.GET, KEY.getBytes(UTF_8), null), epoch, attempt);
+        return forward(
+                ParsedLines.typed(Request.of(Verb.GET, KEY.getBytes(UTF_8), null)), epoch, attempt);
     }
 
-    private boolean forward(Request read, long epoch, @Nullable Attempt attempt) {
+    private boolean forward(DataRequest read, long epoch, @Nullable Attempt attempt) {
         Forwarded header = new Forwarded(epoch, ScriptedNode.SECOND, 0, 0, attempt, confirms);
         Request forward = new RequestFrame(
-                        ++requests,
-                        List.of(new RequestFrame.Entry(ParsedLines.typed(read), header)),
-                        0)
+                        ++requests, List.of(new RequestFrame.Entry(read, header)), 0)
                 .toRequest();
         int before = node.network.pushes().size();
         node.turn(() -> node.core.request(node.now(), connection, requests, forward));
@@ -70,13 +73,16 @@ class ForwardedReadTest {
     @Test
     void the_keys_of_an_mget_are_confirmed_after_the_read_unless_their_commits_are_compared()
             throws RespException {
-        Request.Builder mget = Request.call(RedisCommands.TABLE.parse(List.of(
-                        "MGET".getBytes(UTF_8), KEY.getBytes(UTF_8), OTHER_KEY.getBytes(UTF_8))))
-                .toBuilder()
-                .option(Option.PER_PRIMARY);
+        Action mget = new CommandAction(
+                RedisCommands.TABLE.parse(List.of(
+                        "MGET".getBytes(UTF_8), KEY.getBytes(UTF_8), OTHER_KEY.getBytes(UTF_8))),
+                false);
+        Route route = Route.DEFAULT.with(Route.Scope.PER_PRIMARY);
 
-        assertThat(forward(mget.option(Option.LAST_COMMIT).build(), 5, null)).isTrue();
-        assertThat(forward(mget.without(Option.LAST_COMMIT).build(), 5, null)).isFalse();
+        assertThat(forward(new DataRequest(mget, route.withLastCommit(), Origin.DEFAULT), 5, null))
+                .isTrue();
+        assertThat(forward(new DataRequest(mget, route, Origin.DEFAULT), 5, null))
+                .isFalse();
     }
 
     @Test

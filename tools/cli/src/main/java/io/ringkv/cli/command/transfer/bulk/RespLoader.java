@@ -156,7 +156,7 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
     public void onReply(Reply reply) {
         long number = commandNumbers.remove();
         String translated = translate(reply);
-        // A command that was split into several requests has a reply only after the last of them.
+        // A command that has become several requests has a reply only after the last of them.
         if (!translated.isEmpty()) {
             complete(number, translated, reply.isError() ? ExitCode.of(reply) : ExitCode.REJECTED);
         }

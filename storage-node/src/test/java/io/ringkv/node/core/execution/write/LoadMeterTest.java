@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.serving;
+package io.ringkv.node.core.execution.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

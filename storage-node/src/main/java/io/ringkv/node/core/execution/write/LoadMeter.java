@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.serving;
+package io.ringkv.node.core.execution.write;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.cluster.ShardLoad;
@@ -23,17 +23,23 @@ public final class LoadMeter {
     private long lastConnection;
     private int lastSlot = -1;
 
-    LoadMeter(LongSupplier cpuNanos) {
+    public LoadMeter(LongSupplier cpuNanos) {
         this.cpuNanos = cpuNanos;
     }
 
     /** Counts on the client's node, which sees a transaction once, however often it is retried; or in the consistency group. */
-    void countTransaction(int slot) {
+    public void countTransaction(int slot) {
         transactions += slot < Slots.COUNT ? 1 : 0;
     }
 
+    /** Counts a request as a transaction instead, because it has turned out to need several slots. */
+    void recountAsTransaction(int slot) {
+        countRequests(slot, -1);
+        countTransaction(slot);
+    }
+
     /** Like {@link #countOrdered(long, int, int)}. In a run, a command on several slots counts once. */
-    void countOrdered(Operation operation, int openSlot) {
+    public void countOrdered(Operation operation, int openSlot) {
         if (!(operation.action() instanceof RunAction run)) {
             countOrdered(operation.connection(), operation.slot(), openSlot);
             return;
@@ -65,20 +71,20 @@ public final class LoadMeter {
         lastSlot = slot;
     }
 
-    void endTurn() {
+    public void endTurn() {
         lastSlot = -1;
     }
 
     /** Counts on the primary. */
-    void countRequests(int slot, int count) {
+    public void countRequests(int slot, int count) {
         otherRequests += slot < Slots.COUNT ? count : 0;
     }
 
-    void countRequests(Operation executed) {
+    public void countRequests(Operation executed) {
         countRequests(executed.slot(), executed.commandCount());
     }
 
-    void tick(long now) {
+    public void tick(long now) {
         long elapsed = now - startedAt;
         if (hasStarted && elapsed < SECOND_NANOS) {
             return;
