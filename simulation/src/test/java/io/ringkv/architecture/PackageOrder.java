@@ -125,6 +125,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "state",
                             "clients",
                             "session",
+                            "request",
                             "server",
                             "sentinel"),
                     List.of(

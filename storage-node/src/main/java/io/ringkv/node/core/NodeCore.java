@@ -5,7 +5,6 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.DiskEvents;
@@ -16,6 +15,7 @@ import io.ringkv.protocol.Run;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.View;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.request.RunAction;
 
 import java.util.List;
 import java.util.function.Consumer;

@@ -47,8 +47,6 @@ import io.ringkv.node.core.replication.replica.RowDigests;
 import io.ringkv.node.core.replication.replica.SuspectSlots;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
 import io.ringkv.node.core.replication.scrub.Repair;
-import io.ringkv.node.core.request.codec.PermissionCache;
-import io.ringkv.node.core.request.codec.RequestParser;
 import io.ringkv.node.core.request.forward.FrameReceiver;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -82,6 +80,8 @@ import io.ringkv.node.core.storage.transfer.TransferInstaller;
 import io.ringkv.node.core.storage.transfer.TransferWriter;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.view.Address;
+import io.ringkv.redis.RequestParser;
+import io.ringkv.redis.request.PermissionCache;
 
 import org.jspecify.annotations.Nullable;
 

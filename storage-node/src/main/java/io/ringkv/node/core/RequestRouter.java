@@ -10,9 +10,7 @@ import io.ringkv.model.settings.Settings;
 import io.ringkv.node.core.execution.script.ScriptTable;
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
-import io.ringkv.node.core.request.codec.InvalidRequestException;
 import io.ringkv.node.core.request.forward.PeerScripts;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.service.clients.ClientServices;
 import io.ringkv.node.core.service.copy.LiveCopies;
 import io.ringkv.node.core.service.scan.Flushes;
@@ -22,6 +20,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.InvalidRequestException;
 
 import java.util.function.Consumer;
 

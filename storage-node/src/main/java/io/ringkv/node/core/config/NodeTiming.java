@@ -18,8 +18,6 @@ public record NodeTiming(
         long leaseNanos,
         Housekeeping housekeeping,
         GossipSettings gossip) {
-    /** The longest time of a request, with all extensions. A handoff of a slot waits for its requests to finish. */
-    public static final long REQUEST_NANOS_MAX = 60_000_000_000L;
 
     /**
      * Intervals of the background maintenance of stored data, in nanoseconds.

@@ -13,6 +13,7 @@ import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.request.pending.StoredReply;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.Limits;
+import io.ringkv.redis.request.Timeout;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,13 +90,13 @@ final class LimitTables {
                 seconds(constant("node.server.BackgroundThreads", "TIMEOUT_NANOS")));
         table.row(
                 "Total time of a long command, a script or a cross-slot transaction",
-                seconds(NodeTiming.REQUEST_NANOS_MAX));
+                seconds(Timeout.NANOS_MAX));
         table.row("Reply that is kept for a retry", size(ReplyCache.MESSAGE_BYTES_MAX));
         table.row("The same for a cross-slot transaction", size(StoredReply.NODE_BYTES_MAX));
         table.row("The same for a client's own request id", size(StoredReply.BYTES_MAX));
         table.row("Line of the text protocol", size(Limits.DEFAULT.lineBytesMax()));
         table.row("Default request timeout", seconds(NodeTiming.DEFAULT.requestTimeoutNanos()));
-        table.row("Longest request timeout (`--timeout`)", seconds(NodeTiming.REQUEST_NANOS_MAX));
+        table.row("Longest request timeout (`--timeout`)", seconds(Timeout.NANOS_MAX));
         table.row(
                 "Lifetime of a request id",
                 seconds(NodeTiming.DEFAULT.housekeeping().sessionLifeNanos()));

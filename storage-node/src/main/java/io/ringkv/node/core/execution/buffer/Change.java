@@ -3,9 +3,6 @@ package io.ringkv.node.core.execution.buffer;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.value.DecimalNumber;
 import io.ringkv.model.value.ExpiryCondition;
-import io.ringkv.node.core.request.model.Condition;
-import io.ringkv.node.core.request.model.VerbAction;
-import io.ringkv.node.core.request.model.VerbOptions;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -15,6 +12,9 @@ import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.collection.StringValue;
+import io.ringkv.redis.request.Condition;
+import io.ringkv.redis.request.VerbAction;
+import io.ringkv.redis.request.VerbOptions;
 
 import org.jspecify.annotations.Nullable;
 

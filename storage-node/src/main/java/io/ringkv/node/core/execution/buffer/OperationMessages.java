@@ -3,10 +3,10 @@ package io.ringkv.node.core.execution.buffer;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.message.KeyEvents;
 import io.ringkv.model.record.Row;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.ValueType;
+import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.command.KeyUsage;
+import io.ringkv.redis.request.Action;
 
 import org.jspecify.annotations.Nullable;
 

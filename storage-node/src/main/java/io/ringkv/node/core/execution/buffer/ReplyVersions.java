@@ -1,14 +1,14 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.BatchAction;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.VerbAction;
 
 import java.util.ArrayList;
 import java.util.List;

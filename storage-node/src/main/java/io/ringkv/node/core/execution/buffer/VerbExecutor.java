@@ -2,14 +2,14 @@ package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredValue;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.Condition;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.Condition;
+import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.wire.RespException;
 
 /** Executes a verb of the text protocol as a part of a buffered operation, or on a paged string. */

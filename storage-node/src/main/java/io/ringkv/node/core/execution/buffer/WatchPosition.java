@@ -1,9 +1,9 @@
 package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.model.record.Row;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.VerbAction;
 
 import org.jspecify.annotations.Nullable;
 

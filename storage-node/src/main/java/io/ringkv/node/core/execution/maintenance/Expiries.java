@@ -8,11 +8,6 @@ import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Origin;
-import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotCounts;
@@ -20,6 +15,11 @@ import io.ringkv.node.core.storage.slot.StoreCapacity;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
 
 import org.jspecify.annotations.Nullable;
 

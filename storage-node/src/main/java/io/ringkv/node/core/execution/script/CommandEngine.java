@@ -2,10 +2,10 @@ package io.ringkv.node.core.execution.script;
 
 import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.KeyStore;
+import io.ringkv.redis.request.CommandAction;
 
 import java.util.List;
 

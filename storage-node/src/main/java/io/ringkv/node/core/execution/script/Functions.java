@@ -4,14 +4,14 @@ import io.ringkv.model.library.Libraries;
 import io.ringkv.model.library.Library;
 import io.ringkv.model.library.LibraryChange;
 import io.ringkv.node.core.cluster.coordinator.CatalogSync;
-import io.ringkv.node.core.request.codec.InvalidRequestException;
-import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptSource;
 import io.ringkv.redis.rdb.Payload;
+import io.ringkv.redis.request.InvalidRequestException;
+import io.ringkv.redis.request.ScriptAction;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.ringkv.node.core.execution.script;
 
 import io.ringkv.model.memory.Reservation;
-import io.ringkv.node.core.request.codec.InvalidRequestException;
 import io.ringkv.node.core.request.forward.PeerScripts;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.redis.command.ScriptSource;
+import io.ringkv.redis.request.InvalidRequestException;
 import io.ringkv.script.Script;
 
 import java.util.Iterator;

@@ -6,8 +6,6 @@ import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -16,6 +14,8 @@ import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.request.retry.BinaryReplies;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
 
 import org.jspecify.annotations.Nullable;
 

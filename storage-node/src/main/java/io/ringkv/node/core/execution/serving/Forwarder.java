@@ -5,10 +5,7 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.request.forward.FrameSender;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.Level;
-import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestNumbers;
@@ -20,6 +17,9 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.Route;
 
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,6 @@ import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
-import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -19,6 +18,7 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.request.Level;
 
 import org.jspecify.annotations.Nullable;
 

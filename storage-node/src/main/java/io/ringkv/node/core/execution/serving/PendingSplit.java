@@ -1,11 +1,7 @@
 package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.LastCommits;
-import io.ringkv.node.core.request.model.Level;
-import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.ErrorCode;
@@ -14,6 +10,10 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.Route;
 import io.ringkv.redis.session.PerPrimaryRequests;
 
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.ringkv.node.core.request.model.BatchAction;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Route;
 
 import org.jspecify.annotations.Nullable;
 

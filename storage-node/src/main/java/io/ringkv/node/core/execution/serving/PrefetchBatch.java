@@ -4,9 +4,9 @@ import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.write.WriteGroups;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.redis.request.RunAction;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +79,7 @@ final class PrefetchBatch {
         for (int i = 0; i < batch.size(); i++) {
             Operation operation = batch.get(i);
             if (operation.action() instanceof RunAction run) {
-                prefetch.addAll(run.hashedKeys(), run.writes() ? Use.WRITE : Use.READ);
+                prefetch.addAll(operation.keys(), run.writes() ? Use.WRITE : Use.READ);
             } else if (i == 0
                     || operation.key().hash() != batch.get(i - 1).key().hash()) {
                 prefetch.add(

@@ -6,12 +6,12 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.Level;
-import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.Route;
 
 import org.jspecify.annotations.Nullable;
 

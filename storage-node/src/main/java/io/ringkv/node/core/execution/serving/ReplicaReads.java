@@ -6,7 +6,6 @@ import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.buffer.DeferredRows;
 import io.ringkv.node.core.request.forward.FrameSender;
-import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.slot.Slot;
@@ -15,6 +14,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.Member;
+import io.ringkv.redis.request.CommandAction;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,21 +2,21 @@ package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.model.record.PageKeys;
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.execution.script.ScriptTable;
-import io.ringkv.node.core.request.codec.InvalidRequestException;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.BatchAction;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.VerbAction;
+import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.InvalidRequestException;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.Timeout;
+import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.session.PerPrimaryRequests;
 
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ final class RequestAdmission {
             replies.send(connection, sequence, NOT_SPLIT);
             return null;
         }
-        int slot = request.slot();
+
         long timeout = forwarded == null
                 ? request.route().timeout().orDefault(config.timing().requestTimeoutNanos())
                 : forwarded.timeoutNanos();
@@ -85,10 +85,9 @@ final class RequestAdmission {
                 connection,
                 sequence,
                 request,
-                slot,
-                new Key(slot, request.action().key()),
+                HashedKeys.of(request),
                 now,
-                now + Math.min(timeout, NodeTiming.REQUEST_NANOS_MAX),
+                now + Math.min(timeout, Timeout.NANOS_MAX),
                 forwarded,
                 null,
                 null,

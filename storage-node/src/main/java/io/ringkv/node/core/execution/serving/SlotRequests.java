@@ -9,10 +9,10 @@ import io.ringkv.node.core.execution.write.LongOperations;
 import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.request.Level;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,17 +1,18 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.Origin;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.VerbAction;
-import io.ringkv.node.core.request.model.VerbOptions;
+import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.VerbAction;
+import io.ringkv.redis.request.VerbOptions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +42,7 @@ record SplitWrite(Operation whole, SplitCommand bySlot, PartReplies replies) {
                 whole.connection(),
                 whole.sequence(),
                 requestOf(part),
-                slotOf(part),
-                firstKeyOf(part),
+                HashedKeys.of(slotOf(part), firstKeyOf(part)),
                 whole.arrivedAt(),
                 whole.deadline(),
                 header,

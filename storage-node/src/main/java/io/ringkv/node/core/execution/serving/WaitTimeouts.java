@@ -7,10 +7,10 @@ import io.ringkv.node.core.execution.write.MaintenanceLocks;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.request.Level;
 
 /** Fails requests that timed out while waiting for their slot, with an error that explains the cause. */
 final class WaitTimeouts {

@@ -8,8 +8,8 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.buffer.Audience;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.WorkingMemory;
-import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.port.Background;
+import io.ringkv.redis.request.Action;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.execution.write;
 
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.CommandAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
 
 import org.jspecify.annotations.Nullable;
 

@@ -15,8 +15,6 @@ import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.Level;
-import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.AccessTimes;
@@ -25,6 +23,8 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.Route;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

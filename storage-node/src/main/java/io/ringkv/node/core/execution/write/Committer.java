@@ -14,11 +14,6 @@ import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PendingWrite;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.Condition;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Level;
-import io.ringkv.node.core.request.model.RunAction;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
@@ -29,6 +24,11 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.request.Condition;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.RunAction;
+import io.ringkv.redis.request.VerbAction;
 
 import org.jspecify.annotations.Nullable;
 

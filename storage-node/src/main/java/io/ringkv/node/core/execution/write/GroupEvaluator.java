@@ -14,8 +14,6 @@ import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -25,6 +23,8 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.script.StoppedException;
 

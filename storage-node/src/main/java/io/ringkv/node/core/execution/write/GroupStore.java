@@ -7,11 +7,11 @@ import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.WriteSize;
-import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.redis.command.KeyFilter;
+import io.ringkv.redis.request.Action;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.ringkv.node.core.execution.write;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.cluster.ShardLoad;
-import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.redis.request.RunAction;
 
 import java.util.function.LongSupplier;
 
@@ -48,7 +48,7 @@ public final class LoadMeter {
         for (int i = 0; i < run.commands().size(); i++) {
             long before = transactions;
             for (int end = key + run.commands().get(i).keys().size(); key < end; key++) {
-                countOrdered(operation.connection(), run.hashedKeys().slot(key), openSlot);
+                countOrdered(operation.connection(), operation.keys().slot(key), openSlot);
             }
             transactions = Math.min(transactions, before + 1);
         }

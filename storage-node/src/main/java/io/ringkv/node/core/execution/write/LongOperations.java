@@ -13,7 +13,6 @@ import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.script.BackgroundBudget;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.Action;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -22,6 +21,7 @@ import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.request.Action;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

@@ -3,13 +3,13 @@ package io.ringkv.node.core.execution.write;
 import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.ScriptAction;
 
 import java.util.List;
 

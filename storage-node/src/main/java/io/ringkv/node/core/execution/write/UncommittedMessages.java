@@ -11,12 +11,12 @@ import io.ringkv.node.core.execution.buffer.Change;
 import io.ringkv.node.core.execution.buffer.OperationMessages;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.request.VerbAction;
 
 import org.jspecify.annotations.Nullable;
 

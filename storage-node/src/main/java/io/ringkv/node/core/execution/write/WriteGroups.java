@@ -7,13 +7,7 @@ import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.HashedKeys;
-import io.ringkv.node.core.request.model.Level;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.RunAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.AccessTimes;
@@ -24,6 +18,12 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.script.StoppedException;
 
@@ -205,7 +205,12 @@ public final class WriteGroups {
             for (boolean isLast = false; !isLast; ) {
                 Action action = operations.get(replies.size()).action();
                 boolean hasSucceeded = action instanceof RunAction run
-                        ? call(now, run, (GroupStore) store, keys)
+                        ? call(
+                                now,
+                                run,
+                                operations.get(replies.size()).keys(),
+                                (GroupStore) store,
+                                keys)
                         : call((CommandAction) action, keys);
                 byte[] reply = commands.engine().executor().takeOutput();
                 if (!hasSucceeded || first.isOfWaiter() && mustRunAlone(reply)) {
@@ -238,9 +243,10 @@ public final class WriteGroups {
         return call(command.args(), keys);
     }
 
-    private boolean call(long now, RunAction run, GroupStore store, Keyspace keys) {
+    private boolean call(
+            long now, RunAction run, HashedKeys hashed, GroupStore store, Keyspace keys) {
         commands.engine().executor().beginOutput(run.resp3());
-        HashedKeys hashed = run.hashedKeys();
+
         int from = 0;
         for (int i = 0; i < run.commands().size(); i++) {
             Args command = run.commands().get(i);

@@ -5,13 +5,13 @@ import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.execution.buffer.Change;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.request.VerbAction;
 
 import org.jspecify.annotations.Nullable;
 

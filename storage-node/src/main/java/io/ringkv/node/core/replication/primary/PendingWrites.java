@@ -1,6 +1,6 @@
 package io.ringkv.node.core.replication.primary;
 
-import io.ringkv.node.core.request.model.Level;
+import io.ringkv.redis.request.Level;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,12 +3,12 @@ package io.ringkv.node.core.replication.primary;
 import io.ringkv.model.cluster.Majority;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.request.model.Level;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.Traces;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.request.Level;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.ringkv.node.core.request.forward;
 
 import io.ringkv.model.actor.Network;
-import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.codec.ReplyFrame;
 import io.ringkv.node.core.request.codec.RequestFrame;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.PermissionCache;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

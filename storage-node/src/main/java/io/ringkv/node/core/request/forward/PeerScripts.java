@@ -1,13 +1,13 @@
 package io.ringkv.node.core.request.forward;
 
 import io.ringkv.node.core.cluster.peer.Peer;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.BatchAction;
-import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.ScriptAction;
 import io.ringkv.script.Script;
 
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.request.model;
 
-import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.redis.request.Timeout;
 
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +73,6 @@ public record Forwarded(
     }
 
     public int queueMs() {
-        return (int) Math.max(0, Math.min(queueNanos, NodeTiming.REQUEST_NANOS_MAX) / 1_000_000);
+        return (int) Math.max(0, Math.min(queueNanos, Timeout.NANOS_MAX) / 1_000_000);
     }
 }

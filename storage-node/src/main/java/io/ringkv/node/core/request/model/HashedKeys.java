@@ -2,6 +2,7 @@ package io.ringkv.node.core.request.model;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.redis.request.DataRequest;
 
 import java.util.List;
 
@@ -19,6 +20,24 @@ public final class HashedKeys {
             slots[i] = Slots.of(database, names.get(i));
             keys[i] = new Key(slots[i], names.get(i));
         }
+    }
+
+    private HashedKeys(int slot, Key key) {
+        slots = new int[] {slot};
+        keys = new Key[] {key};
+    }
+
+    public static HashedKeys of(int slot, Key key) {
+        return new HashedKeys(slot, key);
+    }
+
+    /** Returns all keys of a run, and the first one of any other request. */
+    public static HashedKeys of(DataRequest request) {
+        if (request.isRun()) {
+            return new HashedKeys(request.database(), request.action().keys());
+        }
+        int slot = request.slot();
+        return of(slot, new Key(slot, request.action().key()));
     }
 
     public int size() {

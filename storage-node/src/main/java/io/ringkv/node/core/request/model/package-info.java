@@ -1,4 +1,4 @@
-/** The typed form of a data request: what it does, how it is routed, and who has sent it. */
+/** What a node adds to a typed request: the hashes of its keys, and the header with which it is forwarded. */
 @NullMarked
 package io.ringkv.node.core.request.model;
 

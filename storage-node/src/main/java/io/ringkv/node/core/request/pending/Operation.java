@@ -2,20 +2,21 @@ package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
-import io.ringkv.node.core.config.NodeTiming;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.Level;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.RunAction;
-import io.ringkv.node.core.request.model.WaiterAttempt;
+import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.RunAction;
+import io.ringkv.redis.request.Timeout;
+import io.ringkv.redis.request.WaiterAttempt;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +39,21 @@ public record Operation(
         long connection,
         long sequence,
         DataRequest request,
-        int slot,
-        Key key,
-
+        HashedKeys keys,
         long arrivedAt,
         long deadline,
         @Nullable Forwarded forwarded,
         Peer.@Nullable ReplyHandler localSender,
         @Nullable RetryState retry,
         @Nullable Consumer<Reply> onReply) {
+
+    public int slot() {
+        return keys.slot(0);
+    }
+
+    public Key key() {
+        return keys.key(0);
+    }
 
     public Action action() {
         return request.action();
@@ -76,8 +83,7 @@ public record Operation(
                 connection,
                 sequence,
                 changed,
-                slot,
-                key,
+                keys,
                 arrivedAt,
                 deadline,
                 forwarded,
@@ -91,8 +97,7 @@ public record Operation(
                 connection,
                 sequence,
                 request,
-                slot,
-                key,
+                keys,
                 arrivedAt,
                 deadline,
                 forwarded,
@@ -106,8 +111,7 @@ public record Operation(
                 connection,
                 sequence,
                 request,
-                slot,
-                key,
+                keys,
                 arrivedAt,
                 deadline,
                 null,
@@ -118,16 +122,14 @@ public record Operation(
 
     /** Returns one command of this run. It arrives a nanosecond after the previous one, so that their {@linkplain #seed seeds} differ. */
     public Operation partOfRun(int index, DataRequest part, long defaultTimeoutNanos) {
-        int ownSlot = part.slot();
-        long timeoutNanos = Math.min(
-                part.route().timeout().orDefault(defaultTimeoutNanos),
-                NodeTiming.REQUEST_NANOS_MAX);
+
+        long timeoutNanos =
+                Math.min(part.route().timeout().orDefault(defaultTimeoutNanos), Timeout.NANOS_MAX);
         return new Operation(
                 connection,
                 sequence,
                 part,
-                ownSlot,
-                new Key(ownSlot, part.action().key()),
+                HashedKeys.of(part),
                 arrivedAt + index,
                 Math.max(deadline, arrivedAt + timeoutNanos),
                 null,
@@ -144,8 +146,7 @@ public record Operation(
                 connection,
                 sequence,
                 request,
-                slot,
-                key,
+                keys,
                 arrivedAt,
                 later,
                 forwarded,
@@ -171,8 +172,7 @@ public record Operation(
                 connection,
                 sequence,
                 request,
-                slot,
-                key,
+                keys,
                 arrivedAt,
                 deadline,
                 header,

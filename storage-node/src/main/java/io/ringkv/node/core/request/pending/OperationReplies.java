@@ -9,12 +9,12 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.node.core.request.forward.FrameReceiver;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.ringkv.node.core.request.pending;
 
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.NodeTiming;
-import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.protocol.record.RequestId;
+import io.ringkv.redis.request.Deduplication;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

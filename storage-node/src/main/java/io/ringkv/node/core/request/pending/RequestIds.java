@@ -4,10 +4,6 @@ import io.ringkv.model.record.RequestResult;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.Condition;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.Slot;
@@ -17,6 +13,10 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.collection.StringValue;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.Condition;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.VerbAction;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.request.pending;
 
-import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.request.Deduplication;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.ringkv.node.core.request.pending;
 
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.BatchAction;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.ScriptAction;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.ScriptAction;
+import io.ringkv.redis.request.VerbAction;
 
 /** Turns a forwarded request into one of the text protocol, with only what the slow log shows. */
 public final class TextRequests {

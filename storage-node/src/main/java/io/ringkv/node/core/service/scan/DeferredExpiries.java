@@ -2,13 +2,13 @@ package io.ringkv.node.core.service.scan;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.execution.serving.DataRequests;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Origin;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.VerbAction;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package io.ringkv.node.core.service.scan;
 
 import io.ringkv.model.request.ScanRequest;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.BatchAction;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Origin;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.Timeout;
-import io.ringkv.node.core.request.model.VerbAction;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.Timeout;
+import io.ringkv.redis.request.VerbAction;
 
 import java.util.List;
 

@@ -1,14 +1,14 @@
 package io.ringkv.node.core.service.search;
 
 import io.ringkv.node.core.execution.serving.RequestPath;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Origin;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.VerbAction;
-import io.ringkv.node.core.request.model.VerbOptions;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.VerbAction;
+import io.ringkv.redis.request.VerbOptions;
 import io.ringkv.redis.session.ReplyHandlers;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.search.command.SearchCommand;

@@ -1,7 +1,6 @@
 package io.ringkv.node.core.service.transaction;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.service.scan.Scans;
 import io.ringkv.node.core.service.transaction.manager.AllReplicas;
@@ -9,6 +8,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.request.DataRequest;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,16 +7,12 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
-import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.execution.serving.SlotRequests;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.forward.FrameSender;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.Route;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.OwnRequestIds;
@@ -28,6 +24,10 @@ import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Deduplication;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.Timeout;
 
 import org.jspecify.annotations.Nullable;
 
@@ -323,7 +323,7 @@ final class TransactionSender implements Peers.Listener {
         Operation operation = transaction.operation;
         long extended = Math.min(
                 progressAt + config.timing().requestTimeoutNanos(),
-                operation.arrivedAt() + NodeTiming.REQUEST_NANOS_MAX);
+                operation.arrivedAt() + Timeout.NANOS_MAX);
         return mayQueue(transaction)
                 ? Math.max(operation.deadline(), extended)
                 : operation.deadline();

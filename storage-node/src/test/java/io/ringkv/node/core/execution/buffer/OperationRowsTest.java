@@ -9,13 +9,13 @@ import io.ringkv.model.message.KeyEvents;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.node.core.request.codec.RequestParser;
 import io.ringkv.protocol.Formats;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.RequestParser;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

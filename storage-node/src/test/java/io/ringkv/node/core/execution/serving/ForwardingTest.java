@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.node.core.ScriptedNode;
-import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.node.core.request.forward.PeerScripts;
 import io.ringkv.protocol.Option;
@@ -17,6 +16,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.request.PermissionCache;
 
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,6 @@ import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
-import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -19,6 +18,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.request.PermissionCache;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,17 +2,18 @@ package io.ringkv.node.core.replication.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Level;
-import io.ringkv.node.core.request.model.Origin;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.VerbAction;
-import io.ringkv.node.core.request.model.VerbOptions;
+import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.VerbAction;
+import io.ringkv.redis.request.VerbOptions;
 
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +29,7 @@ class PendingWritesTest {
                         new VerbAction(Verb.PUT, key, key, VerbOptions.NONE),
                         new Route(0, level, Route.Scope.SLOT, false),
                         Origin.DEFAULT),
-                0,
-                new Key(0, key),
+                HashedKeys.of(0, new Key(0, key)),
                 0,
                 0,
                 null,

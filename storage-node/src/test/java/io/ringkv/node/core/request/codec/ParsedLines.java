@@ -6,12 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
+import io.ringkv.redis.RequestParser;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.InvalidRequestException;
+import io.ringkv.redis.request.PermissionCache;
 
 /** Builds requests from lines of the text protocol, as a node does for those of a client. */
 public final class ParsedLines {

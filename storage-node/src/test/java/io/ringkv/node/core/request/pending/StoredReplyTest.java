@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.model.record.RequestResult;
 import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.request.codec.ParsedLines;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.request.DataRequest;
 
 import org.junit.jupiter.api.Test;
 

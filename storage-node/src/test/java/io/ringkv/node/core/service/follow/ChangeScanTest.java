@@ -14,7 +14,6 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.codec.PermissionCache;
 import io.ringkv.node.core.request.forward.FrameReceiver;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.Traces;
@@ -30,6 +29,7 @@ import io.ringkv.node.store.MemoryStore;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
+import io.ringkv.redis.request.PermissionCache;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,10 @@
 package io.ringkv.node.core.service.transaction.manager;
 
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Level;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
 
 import org.jspecify.annotations.Nullable;
 

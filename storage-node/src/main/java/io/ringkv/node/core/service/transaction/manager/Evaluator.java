@@ -8,10 +8,10 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.write.CommandEvaluator;
-import io.ringkv.node.core.request.model.BatchAction;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.port.Background;
 import io.ringkv.protocol.Reply;
+import io.ringkv.redis.request.BatchAction;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;

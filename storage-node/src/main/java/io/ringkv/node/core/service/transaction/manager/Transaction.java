@@ -2,13 +2,7 @@ package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.PageKeys;
-import io.ringkv.node.core.request.model.Action;
-import io.ringkv.node.core.request.model.CommandAction;
-import io.ringkv.node.core.request.model.DataRequest;
-import io.ringkv.node.core.request.model.Deduplication;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.Route;
-import io.ringkv.node.core.request.model.ScriptAction;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -16,6 +10,12 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Deduplication;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.ScriptAction;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.request.model.DataRequest;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.request.DataRequest;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,4 @@
-package io.ringkv.node.core.request.model;
-
-import io.ringkv.node.core.config.NodeTiming;
+package io.ringkv.redis.request;
 
 /**
  * How long a request may take.
@@ -9,6 +7,9 @@ import io.ringkv.node.core.config.NodeTiming;
  * @param factor otherwise, how many default timeouts the request gets
  */
 public record Timeout(long nanos, long factor) {
+    /** The longest time of a request, with all extensions. A handoff of a slot waits for its requests to finish. */
+    public static final long NANOS_MAX = 60_000_000_000L;
+
     public static final Timeout DEFAULT = new Timeout(-1, 1);
 
     public static Timeout of(long nanos) {
@@ -25,6 +26,6 @@ public record Timeout(long nanos, long factor) {
 
     /** The default timeout is meant for faults, so a request that waits behind others may take up to this long instead. */
     public long queueNanos() {
-        return isExplicit() ? 0 : NodeTiming.REQUEST_NANOS_MAX;
+        return isExplicit() ? 0 : NANOS_MAX;
     }
 }

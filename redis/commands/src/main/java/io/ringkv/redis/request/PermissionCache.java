@@ -1,9 +1,8 @@
-package io.ringkv.node.core.request.codec;
+package io.ringkv.redis.request;
 
 import io.ringkv.model.access.BadRuleException;
 import io.ringkv.model.access.User;
 import io.ringkv.model.legacy.ImpliedRules;
-import io.ringkv.node.core.request.model.Permissions;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -34,7 +33,7 @@ public final class PermissionCache {
     }
 
     /** @throws IllegalArgumentException if a rule is invalid */
-    Permissions of(String rules) {
+    public Permissions of(String rules) {
         if (isOfFormat5 != hasFormat5.getAsBoolean()) {
             isOfFormat5 = !isOfFormat5;
             byRules.clear();

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.request.codec;
+package io.ringkv.redis.request;
 
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;

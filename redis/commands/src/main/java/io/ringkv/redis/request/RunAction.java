@@ -1,4 +1,4 @@
-package io.ringkv.node.core.request.model;
+package io.ringkv.redis.request;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.DefaultTimeout;
@@ -23,7 +23,7 @@ public final class RunAction implements Action {
     private final int database;
     private final boolean resp3;
     private final List<byte[]> names;
-    private final HashedKeys keys;
+
     private final long wordCount;
     private final long bytes;
     private final int writeCount;
@@ -46,7 +46,7 @@ public final class RunAction implements Action {
             size += command.size();
             writes += command.writes() ? 1 : 0;
         }
-        keys = new HashedKeys(database, names);
+
         wordCount = words;
         bytes = size;
         writeCount = writes;
@@ -92,11 +92,6 @@ public final class RunAction implements Action {
 
     public boolean resp3() {
         return resp3;
-    }
-
-    /** Returns the keys of all commands, in order. */
-    public HashedKeys hashedKeys() {
-        return keys;
     }
 
     /** Returns the number of commands that may change data. */

@@ -1,7 +1,7 @@
-package io.ringkv.node.core.request.model;
+package io.ringkv.redis.request;
 
 /**
- * Where and how a request is executed. The last three fields count only on the client's node; a primary uses {@link Forwarded} instead.
+ * Where and how a request is executed. The last three fields count only on the client's node; a primary uses the header of the forwarded request instead.
  *
  * @param isOrdered whether the request must follow the earlier ones of its connection, whatever their slots are. A primary
  *     executes it at once in the consistency group, or returns it

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.request.model;
+package io.ringkv.redis.request;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Verb;

@@ -1,8 +1,6 @@
-package io.ringkv.node.core.request.codec;
+package io.ringkv.redis.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import io.ringkv.node.core.request.model.Permissions;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.request.model;
+package io.ringkv.redis.request;
 
 /** The consistency level: how many replicas must take part before the reply. */
 public enum Level {
