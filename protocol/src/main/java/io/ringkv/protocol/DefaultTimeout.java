@@ -11,15 +11,19 @@ public final class DefaultTimeout {
 
     /** Returns how many default timeouts the request gets; 1 for a small one. */
     public static long factorFor(Request request) {
-        return request.keyCount() / KEYS_PER_TIMEOUT
-                + wordCount(request) / WORDS_PER_TIMEOUT
-                + request.valueBytes() / BYTES_PER_TIMEOUT
-                + (copiesValues(request) ? TIMEOUTS_PER_COPY : 1);
+        return factorFor(
+                request.keyCount(),
+                wordCount(request),
+                request.valueBytes(),
+                copiesValues(request));
     }
 
-    /** Like {@link #factorFor(Request)}, for a command that is small enough for a {@link Run}. */
-    public static long factorFor(Invocation command) {
-        return copiesValues(command) ? TIMEOUTS_PER_COPY : 1;
+    /** Like {@link #factorFor(Request)}, for a request of this size. */
+    public static long factorFor(int keys, long words, long bytes, boolean copiesValues) {
+        return keys / KEYS_PER_TIMEOUT
+                + words / WORDS_PER_TIMEOUT
+                + bytes / BYTES_PER_TIMEOUT
+                + (copiesValues ? TIMEOUTS_PER_COPY : 1);
     }
 
     private static long wordCount(Request request) {
@@ -31,7 +35,6 @@ public final class DefaultTimeout {
         return count;
     }
 
-    /** Whether a short command may write a value as large as its sources. */
     private static boolean copiesValues(Request request) {
         Invocation command = request.invocation();
         if (command == null) {
@@ -40,13 +43,14 @@ public final class DefaultTimeout {
                     || !request.parts().isEmpty()
                             && request.parts().stream().anyMatch(DefaultTimeout::copiesValues);
         }
-        return copiesValues(command);
+        return copiesValues(command.name());
     }
 
-    private static boolean copiesValues(Invocation command) {
-        return switch (command.name()) {
+    /** Whether a short command of this name may write a value as large as its sources. */
+    public static boolean copiesValues(String command) {
+        return switch (command) {
             case "copy", "move", "rename", "renamenx", "sort", "bitop" -> true;
-            default -> command.name().endsWith("store");
+            default -> command.endsWith("store");
         };
     }
 }

@@ -70,14 +70,8 @@ public enum Option {
     NO_TOUCH(OptionKind.FLAG),
     /** The script must not write. */
     READ_ONLY(OptionKind.FLAG),
-    /** The permissions of a script, as ACL rules for keys and commands; unrestricted by default. */
-    RIGHTS(OptionKind.TEXT),
-    /** For tracking: a script reports the keys that it has read; {@code TRACK} names keys that have been read already. */
+    /** For tracking: the keys have been read already. */
     READ_KEYS(OptionKind.FLAG),
-    /** A script reports its {@code refusals}, or {@code all}: also its commands. */
-    REPORT(OptionKind.TEXT),
-    /** A full store refuses a script as Redis does, with {@code OOM}, instead of with {@code DISK_FULL} when it has run. */
-    CHECK_OOM(OptionKind.FLAG),
     /** The version of the user list that the sender enforces. */
     USERS(OptionKind.NUMBER),
     /** The version of RESP in which the reply of a script or a Redis command is written. */
@@ -159,10 +153,6 @@ public enum Option {
     RESEND(OptionKind.FLAG),
     /** The request runs as a cross-slot transaction. */
     CROSS_SLOT(OptionKind.FLAG),
-    /** The node splits this command on several slots, such as {@code MGET} or {@code DEL}, and sends its parts in steps. */
-    SPLIT(OptionKind.FLAG),
-    /** The node splits this small command at once, by primary. A read ends with a conflict in place of waiting. */
-    PER_PRIMARY(OptionKind.FLAG),
     /** The request concerns the keys of all databases. */
     ALL_DATABASES(OptionKind.FLAG),
     /** Between nodes: a client has flushed a database. */

@@ -88,26 +88,11 @@ final class OptionSet {
     static final OptionSet EXPIRE = WRITE.and(TTL, UNTIL, HAS, Option.GET);
     static final OptionSet BATCH =
             READ.and(Option.CROSS_SLOT, COUNT, Option.EACH, REQUEST_ID, SETTLED);
-    static final OptionSet EVAL = READ.and(
-            Option.CROSS_SLOT,
-            Option.READ_ONLY,
-            Option.RESP,
-            Option.RIGHTS,
-            Option.READ_KEYS,
-            Option.REPORT,
-            Option.CHECK_OOM,
-            REQUEST_ID,
-            SETTLED);
+    static final OptionSet EVAL =
+            READ.and(Option.CROSS_SLOT, Option.READ_ONLY, Option.RESP, REQUEST_ID, SETTLED);
+
     static final OptionSet CALL = READ.and(
-            Option.CROSS_SLOT,
-            Option.SPLIT,
-            Option.PER_PRIMARY,
-            Option.INDEX,
-            Option.RESP,
-            Option.CURSOR,
-            Option.READ_KEYS,
-            REQUEST_ID,
-            SETTLED);
+            Option.CROSS_SLOT, Option.INDEX, Option.RESP, Option.READ_KEYS, REQUEST_ID, SETTLED);
 
     static final OptionSet WATCH = of(DB, Option.SINCE, TIMEOUT, EPOCH, FORWARDED, TRACE);
     static final OptionSet KEY_COUNT = of(

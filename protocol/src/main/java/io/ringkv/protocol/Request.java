@@ -16,7 +16,7 @@ import java.util.Objects;
  * modify them. Every option is valid for the verb and has a value of the right kind, so a core has to check only what
  * the values mean.
  */
-public final class Request implements Inbound {
+public final class Request implements AnyRequest {
     private static final byte[][] NO_ARGUMENTS = new byte[0][];
 
     private final @Nullable String tag;
@@ -72,7 +72,7 @@ public final class Request implements Inbound {
         return new Request(tag, verb, options, NO_ARGUMENTS, null, parts, command, null);
     }
 
-    /** Returns the command of a resolved {@link Verb#CALL} request; null for any other request. */
+    @Override
     public @Nullable Invocation invocation() {
         return invocation;
     }
@@ -82,7 +82,7 @@ public final class Request implements Inbound {
         return invocation == null ? verb.name() : invocation.name().toUpperCase(Locale.ROOT);
     }
 
-    /** Whether the request takes the write path. */
+    @Override
     public boolean writes() {
         return invocation == null ? verb.writes() : invocation.writes();
     }
@@ -99,12 +99,22 @@ public final class Request implements Inbound {
         return new Builder(verb);
     }
 
-    /** Returns the tag that the reply repeats, without its {@code @}; null if there is none. */
+    @Override
     public @Nullable String tag() {
         return tag;
     }
 
-    /** Returns the verb, which is {@link Verb#CALL} for a Redis command. */
+    @Override
+    public @Nullable String trace() {
+        return option(Option.TRACE);
+    }
+
+    @Override
+    public Request toText() {
+        return this;
+    }
+
+    @Override
     public Verb verb() {
         return verb;
     }
@@ -167,11 +177,6 @@ public final class Request implements Inbound {
                         || keyCount() > 2 * Limits.OPERATION_KEYS_MAX;
     }
 
-    /** Whether the node splits this command into requests for its slots. */
-    public boolean isSplit() {
-        return has(Option.SPLIT) || has(Option.PER_PRIMARY);
-    }
-
     /** Returns the number of {@link #keys}. */
     public int keyCount() {
         int count = invocation == null ? arguments.length : invocation.keys().size();
@@ -179,19 +184,6 @@ public final class Request implements Inbound {
             count += parts.get(i).keyCount();
         }
         return count;
-    }
-
-    /** Whether all {@link #keys} are in this slot. */
-    public boolean isIn(int slot) {
-        if (!parts.isEmpty()) {
-            return parts.stream().allMatch(part -> part.isIn(slot));
-        }
-        for (byte[] key : keys()) {
-            if (!Slots.has(slot, key)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Returns this request with the given database, unless it already names a database or its verb takes none. */
@@ -339,7 +331,7 @@ public final class Request implements Inbound {
         return 31 * verb.name().hashCode() + Arrays.deepHashCode(arguments);
     }
 
-    /** Whether the request writes a key or changes the cluster. */
+    @Override
     public boolean changes() {
         return RequestEffects.changes(this);
     }

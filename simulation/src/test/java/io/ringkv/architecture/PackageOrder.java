@@ -124,8 +124,8 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "rdb",
                             "state",
                             "clients",
-                            "session",
                             "request",
+                            "session",
                             "server",
                             "sentinel"),
                     List.of(
@@ -140,6 +140,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "rdb",
                             "state",
                             "clients",
+                            "request",
                             "session",
                             "sentinel")),
             new PackageOrder(

@@ -5,6 +5,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 
 import io.ringkv.protocol.Option;
+import io.ringkv.redis.Sequencer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,10 +16,10 @@ class TypedRequestsTest {
 
     /** ConfirmRounds and ScriptNode build messages that are not data requests. */
     @Test
-    void only_the_parser_and_the_adapter_know_the_options_of_data_requests() {
+    void the_request_path_reads_no_options() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .haveNameNotMatching(".*[.](RequestParser|TextRequests|ConfirmRounds|ScriptNode)")
+                .haveNameNotMatching(".*[.](ConfirmRounds|ScriptNode)")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(Option.class)
@@ -26,5 +27,14 @@ class TypedRequestsTest {
                         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                         .importPackages(
                                 CORE + "request", CORE + "execution", CORE + "service.scan"));
+    }
+
+    @Test
+    void the_order_of_a_connection_depends_on_no_options() {
+        ArchRuleDefinition.noClasses()
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(Option.class)
+                .check(new ClassFileImporter().importClasses(Sequencer.class));
     }
 }

@@ -1,7 +1,6 @@
 package io.ringkv.model.access;
 
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
@@ -215,22 +214,9 @@ public final class Login {
                         "log in first, with AUTH USER PASSWORD, kv --user or HTTP Basic authentication; nothing was applied"));
     }
 
-    /** Attaches the user's permissions to a script, because the node that runs the script checks its commands. */
-    public Request withPermissions(Request request) {
-        if (unrestricted) {
-            return request;
-        }
-        if (request.verb() == Verb.EVAL) {
-            permissions = permissions == null ? user.permissions() : permissions;
-            return request.toBuilder().option(Option.RIGHTS, permissions).build();
-        }
-        boolean hasScript = request.parts().stream().anyMatch(part -> part.verb() == Verb.EVAL);
-        return hasScript
-                ? request.toBuilder()
-                        .parts(request.parts().stream()
-                                .map(this::withPermissions)
-                                .toList())
-                        .build()
-                : request;
+    /** Returns the user's rules as a script carries them to the node that checks its commands. */
+    public String scriptRules() {
+        permissions = permissions == null ? user.permissions() : permissions;
+        return permissions;
     }
 }

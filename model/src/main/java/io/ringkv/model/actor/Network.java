@@ -2,9 +2,9 @@ package io.ringkv.model.actor;
 
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.settings.Settings;
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.ClientNetwork;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.view.Member;
@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** The network of a server, which also accepts connections and knows of shards. */
 public interface Network extends ClientNetwork {
@@ -41,8 +40,7 @@ public interface Network extends ClientNetwork {
     void allowOutOfOrderReplies(long connection);
 
     /** Adds a request that came in a frame, and so was not timed by its connection, to the latencies and the slow log. */
-    default void recordForwarded(
-            long connection, long arrivedAt, Supplier<Request> request, Reply reply) {
+    default void recordForwarded(long connection, long arrivedAt, KeyRequest request, Reply reply) {
         // Only a real server measures time.
     }
 

@@ -5,17 +5,18 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.actor.ClientInfo;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.redis.Sequencer;
 import io.ringkv.redis.VerbPermissions;
+import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.runtime.flow.Pipeline;
 import io.ringkv.runtime.stats.RequestTimes;
@@ -131,9 +132,10 @@ final class AcceptedConnection extends PausableConnection {
 
     /** Applies a changed user list, and closes the connection if its user was deleted, or may no longer run its FOLLOW or its blocking command. */
     void updateCatalog(Catalog catalog) {
-        Request blocked = responder.blocked();
+        DataRequest blocked = responder.blocked();
         boolean isAllowed = admission.updateCatalog(catalog)
-                && (blocked == null || VerbPermissions.refusal(admission.login(), blocked) == null);
+                && (blocked == null
+                        || VerbPermissions.refusal(admission.login(), blocked.toText()) == null);
         if (!isAllowed && !isServer) {
             closeGracefully();
         }
@@ -312,9 +314,7 @@ final class AcceptedConnection extends PausableConnection {
             if (slice.isExhausted(isServer)) {
                 yieldLoop();
             }
-            if (found instanceof Run run && sequencer.tryAdmit(run, pipeline.keepsOrder())) {
-                serve(now, actor, run);
-            } else if (found instanceof Request request
+            if (found instanceof AnyRequest request
                     && sequencer.tryAdmit(
                             actor,
                             request,
@@ -393,22 +393,25 @@ final class AcceptedConnection extends PausableConnection {
         return negotiator.isResp() && sequencer.hasWaitingRequest();
     }
 
-    private void serve(long now, Actor actor, Run run) {
-        long sequence = pipeline.arrived(run);
-        turns().slice().countBytes(run, pipeline.expectedReplyBytes());
-        responder.started(sequence, now, run);
-        actor.run(now, id(), sequence, run);
-    }
-
-    private void serve(long now, Actor actor, Request request) {
+    private void serve(long now, Actor actor, AnyRequest request) {
         long sequence = pipeline.arrived(request);
         turns().slice().countBytes(request, pipeline.expectedReplyBytes());
         if (!isServer && admission.rejectsOverLimit(request)) {
             connectionLimit.countRejection();
             sendReply(sequence, ConnectionLimit.EXCEEDED);
             closeAfterReplies();
-            return;
+        } else if (request instanceof Request keyless) {
+            serveKeyless(now, actor, sequence, keyless);
+        } else {
+            responder.started(sequence, now, request);
+            sequencer.start(now, actor, id(), sequence, request, pipeline.keepsOrder());
+            if (isInputClosed() || discardsInput()) {
+                cancelWaitQuietly();
+            }
         }
+    }
+
+    private void serveKeyless(long now, Actor actor, long sequence, Request request) {
         if (transportRequests.tryServe(sequence, request, isServer)) {
             if (transportRequests.sendsSnapshot()) {
                 admission.follows(request);
@@ -433,9 +436,6 @@ final class AcceptedConnection extends PausableConnection {
                 throw malformed;
             }
             closeNow(request.verb() + " cannot be read: " + malformed.getMessage());
-        }
-        if (isInputClosed() || discardsInput()) {
-            cancelWaitQuietly();
         }
     }
 

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.access.Login;
 import io.ringkv.model.request.Hello;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.VerbPermissions;
@@ -91,8 +92,8 @@ final class Admission {
         return serversOnly;
     }
 
-    boolean rejectsOverLimit(Request request) {
-        return serversOnly && !isServerHello(request);
+    boolean rejectsOverLimit(AnyRequest request) {
+        return serversOnly && !(request instanceof Request hello && isServerHello(hello));
     }
 
     void follows(Request follow) {

@@ -1,8 +1,7 @@
 package io.ringkv.runtime;
 
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
 
@@ -36,10 +35,8 @@ final class ClientPause {
         if (!isActive) {
             return false;
         }
-        if (found instanceof Run run) {
-            return holdsReads || run.writes();
-        }
-        if (!(found instanceof Request request)) {
+
+        if (!(found instanceof AnyRequest request)) {
             return holdsReads && isRedisClient;
         }
         if (request.invocation() instanceof Args args && args.name().equals("client|unpause")) {

@@ -12,6 +12,7 @@ import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
 import io.ringkv.model.settings.Setting;
 import io.ringkv.model.settings.Settings;
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -47,7 +48,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * The network of a server's actor: the sockets in its loop's {@link ConnectionTable}, the links to other shards, and the
@@ -394,8 +394,7 @@ final class Connections implements Network {
     }
 
     @Override
-    public void recordForwarded(
-            long connection, long arrivedAt, Supplier<Request> request, Reply reply) {
+    public void recordForwarded(long connection, long arrivedAt, KeyRequest request, Reply reply) {
         if (table.get(connection) instanceof AcceptedConnection accepted) {
             accepted.responder().recordForwarded(arrivedAt, request, reply);
         }

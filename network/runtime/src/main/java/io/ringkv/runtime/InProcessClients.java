@@ -22,7 +22,7 @@ final class InProcessClients {
 
     InProcessClients(Connections owner, Limits limits, LongSupplier newConnectionId) {
         this.newConnectionId = newConnectionId;
-        requests = new InProcessRequests(owner, newConnectionId.getAsLong());
+        requests = new InProcessRequests(owner, limits, newConnectionId.getAsLong());
         subscriptions = new InProcessSubscriptions(owner::later);
         typed = new TypedRequests(owner, limits);
     }

@@ -1,12 +1,17 @@
 package io.ringkv.runtime;
 
 import io.ringkv.model.access.Login;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.KeyRequest;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.redis.RequestParser;
 import io.ringkv.redis.VerbPermissions;
+import io.ringkv.redis.request.InvalidRequestException;
 import io.ringkv.runtime.stats.RequestTimes;
 
 import java.util.HashMap;
@@ -24,11 +29,13 @@ final class InProcessRequests {
     private final Connections owner;
     private final long connection;
 
+    private final RequestParser parser;
     private final RequestTimes times;
     private final Map<Long, CompletableFuture<Reply>> pending = new HashMap<>();
     private long sequence;
 
-    InProcessRequests(Connections owner, long connection) {
+    InProcessRequests(Connections owner, Limits limits, long connection) {
+        this.parser = new RequestParser(limits);
         this.owner = owner;
         this.connection = connection;
 
@@ -70,7 +77,11 @@ final class InProcessRequests {
         }
     }
 
-    void submit(Actor actor, Request request, CompletableFuture<Reply> onReply) {
+    void submit(Actor actor, AnyRequest any, CompletableFuture<Reply> onReply) {
+        if (!(any instanceof Request request)) {
+            start(actor, any, onReply);
+            return;
+        }
         NodeWideRequests nodeWide = owner.shards().handlerOf(request);
         if (nodeWide == null) {
             submitToShard(actor, request, onReply);
@@ -85,6 +96,17 @@ final class InProcessRequests {
             onReply.complete(local);
             return;
         }
+        try {
+            start(
+                    actor,
+                    RequestParser.accepts(request) ? parser.parse(request, null) : request,
+                    onReply);
+        } catch (InvalidRequestException e) {
+            onReply.complete(e.reply());
+        }
+    }
+
+    private void start(Actor actor, AnyRequest request, CompletableFuture<Reply> onReply) {
         if (owner.pause().holds(request, false)) {
             onReply.complete(Reply.error(
                             ErrorCode.OVERLOADED,
@@ -110,7 +132,11 @@ final class InProcessRequests {
             // log.
             times.started(sequence, now, request);
         }
-        actor.request(now, connection, sequence, request);
+        if (request instanceof KeyRequest onKeys) {
+            actor.keyRequest(now, connection, sequence, onKeys);
+        } else {
+            actor.request(now, connection, sequence, (Request) request);
+        }
     }
 
     /** Completes a request. Ignores a reply for another connection, whose client has disconnected. */

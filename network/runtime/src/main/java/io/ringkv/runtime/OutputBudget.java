@@ -4,15 +4,15 @@ import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
-import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +142,7 @@ final class OutputBudget {
          * A write has already been applied, so its value may exceed the limit; beyond the whole budget, the error must not tell
          * the client to retry.
          */
-        Reply replyOrError(@Nullable Request request, Reply reply) {
+        Reply replyOrError(@Nullable AnyRequest request, Reply reply) {
             long size = reply.blockBytes();
             if (released || isServer || size == 0 || fits(size) || isForOperator(request, size)) {
                 return reply;
@@ -161,22 +161,15 @@ final class OutputBudget {
             return fits(size) ? reply : memory.refuse();
         }
 
-        /** Like {@link #replyOrError}, for a run. The commands of a split one keep their replies as far as those fit. */
-        Reply replyOrErrors(Run run, Reply reply) {
+        /** Like {@link #replyOrError}, for a run that was split. Its commands keep their replies as far as those fit. */
+        Reply replyOrErrors(RunAction run, Reply reply) {
             if (fits(reply.blockBytes())) {
                 return reply;
             }
-            if (reply.items().isEmpty()) {
-                int decisive = 0;
-                while (run.writes() && !run.command(decisive).writes()) {
-                    decisive++;
-                }
-                return replyOrError(Request.call(run.command(decisive)), reply);
-            }
-            List<Item> kept = new ArrayList<>(run.size());
+            List<Item> kept = new ArrayList<>(run.commands().size());
             long keptBytes = 0;
-            for (int i = 0; i < run.size(); i++) {
-                Reply own = replyOrError(Request.call(run.command(i)), run.replyTo(i, reply));
+            for (int i = 0; i < run.commands().size(); i++) {
+                Reply own = replyOrError(run.requestOf(i), run.replyTo(i, reply));
                 kept.add(new Item(own.line()));
                 keptBytes += own.blockBytes();
                 grew(own.blockBytes());
@@ -186,25 +179,23 @@ final class OutputBudget {
         }
 
         /** The replies that show what fills the budget must not depend on it. A socket buffer takes them at once. */
-        private boolean isForOperator(@Nullable Request request, long size) {
+        private boolean isForOperator(@Nullable AnyRequest request, long size) {
             return unsent == 0
                     && (size <= MemoryBudget.SMALL_BYTES
-                            || request != null
-                                    && !request.hasKey()
-                                    && budget.fitsIntoReserve(size));
+                            || request instanceof Request && budget.fitsIntoReserve(size));
         }
 
         /** Its element exists nowhere else. The node stops taking elements while replies exceed their limit. */
-        private static boolean isPop(Request request) {
-            return request.invocation() instanceof Args args && args.blocks();
+        private static boolean isPop(AnyRequest request) {
+            return request instanceof DataRequest onKeys && onKeys.blocks();
         }
 
         /** An error in the middle of a reply would close the connection. */
-        private static boolean continuesReply(Request request) {
-            return request.verb() == Verb.CALL && request.has(Option.CURSOR);
+        private static boolean continuesReply(AnyRequest request) {
+            return request instanceof DataRequest onKeys && onKeys.readsChunk();
         }
 
-        private static boolean changesConnection(Request request) {
+        private static boolean changesConnection(AnyRequest request) {
             return request.invocation() instanceof Args args && args.command().has(Flag.STATEFUL);
         }
 

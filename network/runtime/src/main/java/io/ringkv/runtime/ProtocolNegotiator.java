@@ -10,12 +10,12 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.codec.ClientCodec;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.TextCodec;
+import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.runtime.stats.ClientCounts;
 
@@ -174,8 +174,9 @@ final class ProtocolNegotiator {
         int unread = bytes.readableBytes();
         Inbound found = decode(bytes);
         countTraffic(unread - bytes.readableBytes(), 0);
-        if (found instanceof Run run) {
-            counts.addCommands(run.size());
+        // The command that has ended a run may be waiting behind it.
+        if (found instanceof DataRequest request && request.isOrdered()) {
+            counts.addCommands(request.commandCount());
         } else if (found != null && isCounted && codec.isBetweenCommands()) {
             counts.addCommands(1);
         }

@@ -1,18 +1,18 @@
 package io.ringkv.runtime;
 
 import io.netty.channel.Channel;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.codec.PushEncoder;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.runtime.flow.Pipeline;
 import io.ringkv.runtime.stats.RequestTimes;
 import io.ringkv.transport.Connection;
@@ -20,7 +20,6 @@ import io.ringkv.transport.ReplyClock;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The output of an {@link AcceptedConnection}: its replies in request order, its messages and pushes, and their accounting. */
@@ -36,7 +35,7 @@ final class Responder {
     private final Mailboxes.Mailbox mailbox;
 
     /** The blocking command without a reply. It counts neither as slow nor as in flight. */
-    private @Nullable Request blocked;
+    private @Nullable DataRequest blocked;
 
     private long blockedSequence;
     private boolean hidesCancellation;
@@ -68,12 +67,12 @@ final class Responder {
     }
 
     /** Records that the actor gets a client's request. */
-    void started(long sequence, long now, Request request) {
+    void started(long sequence, long now, AnyRequest request) {
         if (!isServer && negotiator.codec().isPartOfCommand()) {
             times.commands().started(sequence, request);
         }
-        if (request.invocation() instanceof Args args && args.blocks()) {
-            blocked = request;
+        if (request instanceof DataRequest onKeys && onKeys.blocks()) {
+            blocked = onKeys;
             blockedSequence = sequence;
             pipeline.waitsForData(true);
         } else {
@@ -81,13 +80,8 @@ final class Responder {
         }
     }
 
-    void started(long sequence, long now, Run run) {
-        times.commands().started(sequence, run);
-        times.started(sequence, now, run);
-    }
-
     @Nullable
-    Request blocked() {
+    DataRequest blocked() {
         return blocked;
     }
 
@@ -121,10 +115,12 @@ final class Responder {
                 connection.closeAfterReplies();
             }
         }
-        Inbound request = times.inFlight(sequence);
-        Reply bounded = request instanceof Run run
+        AnyRequest request = times.inFlight(sequence);
+        Reply bounded = request instanceof DataRequest onKeys
+                        && onKeys.action() instanceof RunAction run
+                        && !reply.items().isEmpty()
                 ? share.replyOrErrors(run, reply)
-                : share.replyOrError((Request) request, reply);
+                : share.replyOrError(request, reply);
         long before = pipeline.parkedBytes() + connection.outBytes();
         times.finished(sequence, clock.now(), bounded);
         pipeline.complete(sequence, bounded);
@@ -132,7 +128,7 @@ final class Responder {
         connection.scheduleFlush();
     }
 
-    void recordForwarded(long arrivedAt, Supplier<Request> request, Reply reply) {
+    void recordForwarded(long arrivedAt, KeyRequest request, Reply reply) {
         times.recordForwarded(clock.now(), arrivedAt, request, reply);
     }
 
@@ -143,7 +139,7 @@ final class Responder {
             // These have been executed, and must not be sent again.
             write(reply.withItems(reply.items().subList(0, dropped)));
         }
-        write(dropped < 0 ? reply : Run.replyIn(reply, dropped));
+        write(dropped < 0 ? reply : RunAction.replyIn(reply, dropped));
         times.commands().written();
     }
 
@@ -169,7 +165,7 @@ final class Responder {
     private static int firstDroppedOfRun(Reply reply) {
         return IntStream.range(0, reply.items().size())
                 .filter(i -> reply.items().get(i).word(0).equals("ERR")
-                        && isDropped(Run.replyIn(reply, i)))
+                        && isDropped(RunAction.replyIn(reply, i)))
                 .findFirst()
                 .orElse(-1);
     }

@@ -8,6 +8,7 @@ import io.ringkv.model.access.AnonymousAccess;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.access.Login;
 import io.ringkv.model.access.User;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
@@ -91,7 +92,7 @@ final class TypedRequests {
 
     /** A blocking command could pop an element after its client has left. Without {@code HELLO}, the actor also refuses
      * the verbs of servers. */
-    private static boolean needsOwnConnection(Request request) {
+    private static boolean needsOwnConnection(AnyRequest request) {
         return request.verb() == Verb.HELLO
                 || request.verb() == Verb.FOLLOW
                 || request.invocation() instanceof Args args
@@ -122,7 +123,7 @@ final class TypedRequests {
                     limits,
                     bytes -> bytes <= heldBytesMax,
                     System::currentTimeMillis);
-            requests = new InProcessRequests(owner, connection);
+            requests = new InProcessRequests(owner, limits, connection);
             timeout = owner.loop()
                     .schedule(() -> owner.later(this::timeOut), TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
@@ -139,7 +140,7 @@ final class TypedRequests {
             Inbound found = codec.next(in);
             if (found == null && in.readerIndex() > before) {
                 owner.later(this::next);
-            } else if (found instanceof Request request) {
+            } else if (found instanceof AnyRequest request) {
                 CompletableFuture<Reply> reply = new CompletableFuture<>();
                 var unused = reply.thenAccept(given -> owner.later(again ->
                         write(again, given.withTag(request.tag()), request.verb() == Verb.QUIT)));
@@ -154,14 +155,14 @@ final class TypedRequests {
             }
         }
 
-        private void execute(Actor actor, Request request, CompletableFuture<Reply> reply) {
+        private void execute(Actor actor, AnyRequest request, CompletableFuture<Reply> reply) {
             if (needsOwnConnection(request)) {
                 reply.complete(
                         Reply.error(
                                 ErrorCode.UNSUPPORTED,
                                 "this command needs a connection that stays open; nothing was applied. Use netcat or kv"));
-            } else if (request.verb().secret()) {
-                owner.passwordRequests().handle(login, request, address, next -> {
+            } else if (request instanceof Request secret && secret.verb().secret()) {
+                owner.passwordRequests().handle(login, secret, address, next -> {
                     if (next instanceof Request hashed && isOpen()) {
                         owner.later(again -> requests.submit(again, hashed, reply));
                     } else if (next instanceof Refusal refusal && refusal.reply() != null) {

@@ -368,7 +368,7 @@ class ActorLoopTest {
     void betweenServersLinesMayBeLongerThanThoseOfClients() throws Exception {
         start(0);
         Socket socket = connect();
-        String longLine = "@x PUT --request-id=" + "x".repeat(132_000) + " k v\n";
+        String longLine = "@x INCR --by=" + "x".repeat(132_000) + " k\n";
         send(socket, "HELLO --role=node 1\n");
         assertThat(read(socket, 3)).startsWith("OK");
         send(socket, longLine);

@@ -1,6 +1,7 @@
 package io.ringkv.runtime;
 
 import io.ringkv.model.actor.Network;
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
@@ -8,6 +9,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.RespArray;
+import io.ringkv.redis.request.DataRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** Replies to every GET with its key, delays the replies for keys that start with "later", and counts its events. */
 final class TestActor implements Actor {
@@ -91,16 +94,13 @@ final class TestActor implements Actor {
             }
             return;
         }
-        if (request.isSplit() && !request.writes()) {
-            mget(connection, sequence, request);
-            return;
-        }
+
         if (request.verb() == Verb.PUT && request.argument(0).equals("held")) {
             heldReplies.add(() -> network.sendReply(connection, sequence, Reply.ok()));
             return;
         }
         switch (request.has(Option.GET) ? Verb.GET : request.verb()) {
-            case GET -> get(connection, sequence, request);
+            case GET -> get(connection, sequence, request, Reply::value);
             case HELLO -> {
                 if (request.has(Option.OOO)) {
                     network.allowOutOfOrderReplies(connection);
@@ -111,6 +111,35 @@ final class TestActor implements Actor {
             case DELETE -> throw new IllegalStateException("a bug");
             default -> network.sendReply(connection, sequence, Reply.pong());
         }
+    }
+
+    /** Redis commands get their replies in RESP. */
+    @Override
+    public void keyRequest(long now, long connection, long sequence, KeyRequest typed) {
+        Request request = typed.toText();
+        String name = request.verb() == Verb.CALL ? request.name() : "";
+        if (((DataRequest) typed).isSplit() && !request.writes()) {
+            requests.incrementAndGet();
+            mget(connection, sequence, request);
+        } else if (name.equals("GET")) {
+            requests.incrementAndGet();
+            get(connection, sequence, request, TestActor::bulk);
+        } else if (name.equals("SET")) {
+            requests.incrementAndGet();
+            Reply ok = Reply.ok().withBlock("+OK\r\n".getBytes(StandardCharsets.US_ASCII));
+            if (Arrays.equals(request.key(), "held".getBytes(StandardCharsets.US_ASCII))) {
+                heldReplies.add(() -> network.sendReply(connection, sequence, ok));
+            } else {
+                network.sendReply(connection, sequence, ok);
+            }
+        } else {
+            request(now, connection, sequence, request);
+        }
+    }
+
+    private static Reply bulk(byte[] value) {
+        byte[] array = RespArray.encode(List.of(value));
+        return Reply.ok().withBlock(Arrays.copyOfRange(array, "*1\r\n".length(), array.length));
     }
 
     @Override
@@ -129,10 +158,11 @@ final class TestActor implements Actor {
         }
     }
 
-    private void get(long connection, long sequence, Request request) {
-        String key = request.argument(0);
+    private void get(
+            long connection, long sequence, Request request, Function<byte[], Reply> encode) {
+        String key = new String(request.key(), StandardCharsets.UTF_8);
         byte[] value = valueBytes == 0 ? request.key() : new byte[valueBytes];
-        Runnable respond = () -> network.sendReply(connection, sequence, Reply.value(value));
+        Runnable respond = () -> network.sendReply(connection, sequence, encode.apply(value));
         if (key.equals("never")) {
             return;
         }

@@ -1,8 +1,8 @@
 package io.ringkv.transport;
 
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Verb;
 
 /**
@@ -49,7 +49,7 @@ public final class ReadSlice {
             sinceClockRead = 0;
             now = System.nanoTime();
         }
-        int count = found instanceof Run run ? run.size() : 1;
+        int count = found instanceof AnyRequest request ? request.commandCount() : 1;
         sinceClockRead = isCheap(found) ? sinceClockRead + count : REQUESTS_PER_CLOCK_READ;
         requests += count;
         iterationRequests += count;
@@ -57,11 +57,11 @@ public final class ReadSlice {
     }
 
     private static boolean isCheap(Inbound found) {
-        return found instanceof Run
-                || found instanceof Request request
-                        && (request.verb() == Verb.GET
-                                || request.verb() == Verb.PUT
-                                || request.verb() == Verb.CALL && request.keys().size() == 1);
+        return found instanceof KeyRequest request
+                && (request.commandCount() > 1
+                        || request.verb() == Verb.GET
+                        || request.verb() == Verb.PUT
+                        || request.verb() == Verb.CALL && request.keyCount() == 1);
     }
 
     /**
@@ -76,14 +76,11 @@ public final class ReadSlice {
     }
 
     /** Counts the values of a request, or a part of those that a read is expected to return. */
-    public void countBytes(Request request, long expectedReplyBytes) {
-        turnBytes +=
-                request.valueBytes() + (request.writes() ? 0 : expectedReplyBytes / REPLY_DIVISOR);
-    }
-
-    public void countBytes(Run run, long expectedReplyBytes) {
-        turnBytes += run.valueBytes()
-                + (run.writes() ? 0 : run.size() * expectedReplyBytes / REPLY_DIVISOR);
+    public void countBytes(AnyRequest request, long expectedReplyBytes) {
+        turnBytes += request.valueBytes()
+                + (request.writes()
+                        ? 0
+                        : request.commandCount() * expectedReplyBytes / REPLY_DIVISOR);
     }
 
     public boolean isTurnLarge() {

@@ -1,9 +1,9 @@
 package io.ringkv.protocol.actor;
 
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 
 /**
  * The event interface of a process: one method for each event that can reach it. Implementations are deterministic.
@@ -20,21 +20,13 @@ public interface Actor extends ScriptKeys {
     /** A request arrived. The actor replies through its network, with the same connection and sequence. */
     void request(long now, long connection, long sequence, Request request);
 
-    /**
-     * Like {@link #request}, for a request on keys. Those of one connection, which are for one database at a time, must take effect in order,
-     * whatever their slots are.
-     */
-    default void orderedRequest(long now, long connection, long sequence, Request request) {
-        request(now, connection, sequence, request);
-    }
-
-    /** Like {@link #orderedRequest}, for a run. An actor without data refuses its first command, and so all of them. */
-    default void run(long now, long connection, long sequence, Run run) {
-        request(now, connection, sequence, Request.call(run.command(0)));
+    /** Like {@link #request}, for a request on keys. An actor without data refuses it as it does the text form. */
+    default void keyRequest(long now, long connection, long sequence, KeyRequest request) {
+        request(now, connection, sequence, request.toText());
     }
 
     @Override
-    default boolean mayUseUndeclaredKeys(Request eval) {
+    default boolean mayUseUndeclaredKeys(KeyRequest request) {
         return true;
     }
 

@@ -1,11 +1,12 @@
 package io.ringkv.redis;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
-import io.ringkv.redis.command.Args;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,11 +45,11 @@ final class PushOrder {
 
     private static final class Entry {
         final long sequence;
-        final Request request;
+        final DataRequest request;
         final Kind kind;
         private int slot = -1;
 
-        Entry(long sequence, Request request, Kind kind) {
+        Entry(long sequence, DataRequest request, Kind kind) {
             this.sequence = sequence;
             this.request = request;
             this.kind = kind;
@@ -57,7 +58,7 @@ final class PushOrder {
         /** Most pipelines have no push, and never need this. */
         int slot() {
             if (slot < 0) {
-                slot = request.has(Option.PER_PRIMARY) ? SEVERAL_SLOTS : request.slot();
+                slot = request.isPerPrimary() ? SEVERAL_SLOTS : request.slot();
             }
             return slot;
         }
@@ -78,65 +79,65 @@ final class PushOrder {
     private byte @Nullable [] lastPushedKey;
 
     /** Whether the request must wait until all earlier ones have their replies, because it cannot be deferred. */
-    boolean mustPauseFor(Request request) {
-        boolean mayWait =
-                !deferred.isEmpty() || !open.isEmpty() && (isPush(request) || blocks(request));
-        return mayWait && (deferredBytes > DEFERRED_BYTES_MAX || !isOrderedBySlot(request));
+    boolean mustPauseFor(AnyRequest request) {
+        if (!(request instanceof DataRequest onKeys)) {
+            return !deferred.isEmpty();
+        }
+        // The attempts of a blocking command are requests of the node, which could overtake the
+        // retry of a client's write.
+        boolean mayWait = !deferred.isEmpty()
+                || !open.isEmpty() && (isPush(onKeys.action()) || onKeys.blocks());
+        return mayWait && (deferredBytes > DEFERRED_BYTES_MAX || !isOrderedBySlot(onKeys));
     }
 
-    private boolean isOrderedBySlot(Request request) {
-        if (request.has(Option.PER_PRIMARY) && request.hasKey()) {
-            return request.keys().stream()
+    private boolean isOrderedBySlot(DataRequest request) {
+        Action action = request.action();
+        if (request.isPerPrimary()) {
+            return action.keys().stream()
                     .noneMatch(
                             key -> deferredBySlot.containsKey(Slots.of(request.database(), key)));
         }
-        return request.verb().isData()
-                && request.hasKey()
-                && !request.has(Option.CROSS_SLOT)
-                && !(request.invocation() instanceof Args args && args.command().blocking() != null)
-                && request.isIn(request.slot());
+        return !request.isCrossSlot()
+                && !(action instanceof CommandAction command
+                        && command.args().command().blocking() != null)
+                && action.isIn(request.slot());
     }
 
-    /** Its attempts are requests of the node, which could overtake the retry of a client's write. */
-    private static boolean blocks(Request request) {
-        return request.invocation() instanceof Args args && args.blocks();
+    private static boolean isPush(Action action) {
+        return action instanceof CommandAction command
+                && command.args().command().has(Flag.PUSH);
     }
 
-    private static boolean isPush(Request request) {
-        return request.invocation() instanceof Args args && args.command().has(Flag.PUSH);
-    }
-
-    private Kind kindOf(Request request) {
-        if (!request.writes() || !request.hasKey() || request.has(Option.CROSS_SLOT)) {
+    private Kind kindOf(DataRequest request) {
+        Action action = request.action();
+        if (!action.writes() || request.isCrossSlot()) {
             return Kind.NEUTRAL;
         }
-        if (request.verb() == Verb.BATCH) {
-            return request.parts().stream().anyMatch(PushOrder::isPush)
+        if (action instanceof BatchAction batch) {
+            return batch.anyPart(PushOrder::isPush)
                     ? Kind.TRANSACTION_WITH_PUSH
-                    : request.parts().stream().anyMatch(part -> part.verb() == Verb.EVAL)
-                            ? Kind.SCRIPT
-                            : Kind.DATA;
+                    : batch.hasScript() ? Kind.SCRIPT : Kind.DATA;
         }
-        if (request.verb() == Verb.EVAL) {
+        if (action.hasScript()) {
             return Kind.SCRIPT;
         }
-        if (isPush(request)) {
+        if (isPush(action)) {
             return Kind.PUSH;
         }
-        return Arrays.equals(lastPushedKey, request.key()) && request.keys().size() == 1
+        return Arrays.equals(lastPushedKey, action.key()) && action.keyCount() == 1
                 ? Kind.NEUTRAL
                 : Kind.DATA;
     }
 
     /** Returns whether the request may start. If not, it is kept for {@link #startReady}. */
-    boolean tryStart(long sequence, Request request) {
+    boolean tryStart(long sequence, DataRequest request) {
         Kind kind = kindOf(request);
         if (kind == Kind.NEUTRAL && deferred.isEmpty()) {
             return true;
         }
         Entry entry = new Entry(sequence, request, kind);
         if (kind == Kind.PUSH) {
-            lastPushedKey = request.key();
+            lastPushedKey = request.action().key();
         } else if (kind != Kind.NEUTRAL) {
             addOpen(entry);
         }
@@ -197,7 +198,7 @@ final class PushOrder {
     }
 
     /** Passes on the deferred requests that may start now, with their sequences. */
-    void startReady(ObjLongConsumer<Request> start) {
+    void startReady(ObjLongConsumer<DataRequest> start) {
         while (hasReady()) {
             Entry next = remove();
             start.accept(next.request, next.sequence);

@@ -1,10 +1,10 @@
 package io.ringkv.redis;
 
-import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Args;
@@ -18,14 +18,13 @@ import io.ringkv.redis.request.Deduplication;
 import io.ringkv.redis.request.InvalidRequestException;
 import io.ringkv.redis.request.Level;
 import io.ringkv.redis.request.Origin;
-import io.ringkv.redis.request.PermissionCache;
+import io.ringkv.redis.request.Permissions;
 import io.ringkv.redis.request.Route;
 import io.ringkv.redis.request.ScriptAction;
 import io.ringkv.redis.request.ScriptOptions;
 import io.ringkv.redis.request.Timeout;
 import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.request.VerbOptions;
-import io.ringkv.redis.session.ScriptReport;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Converts a client's data request to its typed form. The rest of the request path reads no options. */
+/** Converts a request on keys from the text protocol to its typed form. The rest of the request path reads no options. */
 public final class RequestParser {
     private static final String MALFORMED_ID =
             "a request id is a session from HELLO, a dash and a number,"
@@ -43,20 +42,30 @@ public final class RequestParser {
                     + " nothing was written";
 
     private final Limits limits;
-    private final PermissionCache permissions;
 
-    public RequestParser(Limits limits, PermissionCache permissions) {
+    public RequestParser(Limits limits) {
         this.limits = limits;
-        this.permissions = permissions;
     }
 
-    public DataRequest parse(Request received) throws InvalidRequestException {
+    /** Whether the request has a typed form. A Redis command without keys, such as {@code PUBLISH}, has none. */
+    public static boolean accepts(Request request) {
+        return request.verb().isData()
+                && request.verb().supported()
+                && !(request.invocation() instanceof Args args
+                        && !args.command().isData());
+    }
+
+    /** @param permissions those of the request's scripts; null if they may do everything */
+    public DataRequest parse(Request received, @Nullable Permissions permissions)
+            throws InvalidRequestException {
         try {
             Request request = CallRequests.resolve(received, limits);
+            Action action = actionOf(request, permissions);
             return new DataRequest(
-                    actionOf(request),
-                    routeOf(request),
-                    request.optionCount() == 0 ? Origin.DEFAULT : originOf(request));
+                    action,
+                    routeOf(request, action),
+                    request.optionCount() == 0 ? Origin.DEFAULT : originOf(request),
+                    request.tag());
         } catch (IllegalArgumentException e) {
             throw InvalidRequestException.badArgument(String.valueOf(e.getMessage()));
         } catch (RespException e) {
@@ -64,13 +73,43 @@ public final class RequestParser {
         }
     }
 
-    private Action actionOf(Request request) {
+    /** Returns a request of a session with the options of the line that had its command. A {@code WATCH} has no level and no id. */
+    static DataRequest inheritOptions(Request line, DataRequest request)
+            throws InvalidRequestException {
+        if (line.optionCount() == 0) {
+            return request;
+        }
+        boolean isWatch = request.verb() == Verb.WATCH;
+        Route route = request.route();
+        return new DataRequest(
+                request.action(),
+                new Route(
+                        route.database(),
+                        isWatch ? route.level() : levelOf(line, route.level()),
+                        route.scope(),
+                        route.isOrdered(),
+                        route.reportsLastCommit(),
+                        route.followsRedirects(),
+                        route.epoch(),
+                        timeoutOf(line, route.timeout())),
+                new Origin(
+                        isWatch ? null : deduplicationOf(line, request.writes()),
+                        null,
+                        line.trace(),
+                        0,
+                        request.origin().touchesKeys(),
+                        request.origin().tracksKeys()));
+    }
+
+    private static Action actionOf(Request request, @Nullable Permissions permissions) {
         return switch (request.verb()) {
-            case CALL -> commandOf(request);
-            case EVAL -> scriptOf(request);
+            case CALL -> new CommandAction(Args.of(request), isResp3(request));
+            case EVAL -> scriptOf(request, permissions);
             case BATCH ->
                 new BatchAction(
-                        request.parts().stream().map(this::actionOf).toList(),
+                        request.parts().stream()
+                                .map(part -> actionOf(part, permissions))
+                                .toList(),
                         request.has(Option.EACH)
                                 ? BatchAction.Mode.EACH
                                 : BatchAction.Mode.ALL_OR_NOTHING);
@@ -88,32 +127,18 @@ public final class RequestParser {
                 request.optionCount() == 0 ? VerbOptions.NONE : optionsOf(request));
     }
 
-    /** @param call its command must have been looked up */
-    public static CommandAction commandOf(Request call) {
-        return new CommandAction(Args.of(call), isResp3(call), call.option(Option.CURSOR));
-    }
-
     private static boolean isResp3(Request request) {
         return request.longOption(Option.RESP, 2) == 3;
     }
 
-    private ScriptAction scriptOf(Request eval) {
-        String rules = eval.option(Option.RIGHTS);
+    private static ScriptAction scriptOf(Request eval, @Nullable Permissions permissions) {
         ScriptOptions options = new ScriptOptions(
-                isResp3(eval),
-                eval.has(Option.READ_ONLY),
-                eval.has(Option.READ_KEYS),
-                eval.has(Option.CHECK_OOM),
-                ScriptReport.Scope.of(eval));
-        return new ScriptAction(
-                eval.key(),
-                ScriptCall.of(eval),
-                options,
-                rules == null ? null : permissions.of(rules),
-                null);
+                isResp3(eval), eval.has(Option.READ_ONLY), false, false, ScriptOptions.Report.NONE);
+        return new ScriptAction(eval.key(), ScriptCall.of(eval), options, permissions, null);
     }
 
     private static VerbOptions optionsOf(Request verb) {
+        String since = verb.option(Option.SINCE);
         return new VerbOptions(
                 Condition.parse(verb.option(Option.IF)),
                 verb.has(Option.GET),
@@ -123,60 +148,53 @@ public final class RequestParser {
                 verb.longOption(Option.AT, VerbOptions.ABSENT),
                 verb.option(Option.BY),
                 verb.option(Option.HAS),
-                sinceOf(verb));
+                since == null ? null : Version.parse(since));
     }
 
-    /** Returns the log position that the request's condition names; null if there is none. */
-    public static @Nullable Version sinceOf(Request request) {
-        String since = request.option(Option.SINCE);
-        return since == null ? null : Version.parse(since);
-    }
-
-    public static Route routeOf(Request request) {
-        long factor = DefaultTimeout.factorFor(request);
-        if (request.optionCount() == 0 && factor == 1) {
+    private static Route routeOf(Request request, Action action) {
+        Timeout timeout = Timeout.defaultFor(action);
+        if (request.optionCount() == 0 && timeout.factor() == 1) {
             return Route.DEFAULT;
         }
-        String level = request.option(Option.LEVEL);
         return new Route(
                 request.database(),
-                level == null ? Level.QUORUM : Level.valueOf(level.toUpperCase(Locale.ROOT)),
-                scopeOf(request),
+                levelOf(request, Level.QUORUM),
+                request.has(Option.CROSS_SLOT) ? Route.Scope.CROSS_SLOT : Route.Scope.SLOT,
                 false,
                 false,
                 request.has(Option.FORWARDED),
                 request.longOption(Option.EPOCH, Route.NO_EPOCH),
-                new Timeout(request.nanosOption(Option.TIMEOUT, -1), factor));
+                timeoutOf(request, timeout));
     }
 
-    private static Route.Scope scopeOf(Request request) {
-        if (request.has(Option.CROSS_SLOT)) {
-            return Route.Scope.CROSS_SLOT;
-        }
-        if (request.has(Option.SPLIT)) {
-            return Route.Scope.SPLIT;
-        }
-        return request.has(Option.PER_PRIMARY) ? Route.Scope.PER_PRIMARY : Route.Scope.SLOT;
+    private static Level levelOf(Request request, Level otherwise) {
+        String level = request.option(Option.LEVEL);
+        return level == null ? otherwise : Level.valueOf(level.toUpperCase(Locale.ROOT));
+    }
+
+    private static Timeout timeoutOf(Request request, Timeout otherwise) {
+        long nanos = request.nanosOption(Option.TIMEOUT, -1);
+        return nanos < 0 ? otherwise : new Timeout(nanos, otherwise.factor());
     }
 
     private static Origin originOf(Request request) throws InvalidRequestException {
         return new Origin(
-                deduplicationOf(request),
+                deduplicationOf(request, request.writes()),
                 null,
-                request.option(Option.TRACE),
+                request.trace(),
                 0,
                 !request.has(Option.NO_TOUCH));
     }
 
     /** A read stores no id, and so ignores an invalid one. */
-    private static @Nullable Deduplication deduplicationOf(Request request)
+    private static @Nullable Deduplication deduplicationOf(Request request, boolean writes)
             throws InvalidRequestException {
         String text = request.option(Option.REQUEST_ID);
         RequestId id = text == null ? null : RequestId.parse(text);
         long settled = request.longOption(Option.SETTLED, -1);
         boolean isMalformed = id == null && text != null;
         boolean isValid = !isMalformed && settled < (id == null ? 0 : id.number());
-        if (!isValid && request.writes()) {
+        if (!isValid && writes) {
             throw new InvalidRequestException(
                     ErrorCode.BAD_ARGUMENT, isMalformed ? MALFORMED_ID : INVALID_SETTLED);
         }

@@ -1,14 +1,15 @@
 package io.ringkv.redis;
 
-import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Option;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.actor.ScriptKeys;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandGroup;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ import java.util.function.LongConsumer;
  *   anything else, and level one           SLOTS          SLOTS
  * </pre>
  *
- * A change of the setting is only another change of the destination.
+ * A change of the setting is only another change of the destination. A run, which the session has marked as ordered, stays so.
  */
 public final class Sequencer {
 
@@ -64,62 +65,62 @@ public final class Sequencer {
     private Verb verb = Verb.PING;
     private boolean writes;
 
-    private @Nullable Inbound waiting;
+    private @Nullable AnyRequest waiting;
 
     /**
      * Returns whether the request may go on to {@link #start}. If not, it is kept for {@link #release}, and no further
      * request may be read until then.
      */
     public boolean tryAdmit(
-            ScriptKeys scripts, Request request, boolean othersInFlight, boolean isStrict) {
-        if (othersInFlight
-                && (isStrictDestination() ? isIndependent(request) : isReportAfterCount(request))) {
-            return true;
+            ScriptKeys scripts, AnyRequest request, boolean othersInFlight, boolean isStrict) {
+        if (request instanceof DataRequest onKeys) {
+            return tryAdmitOnKeys(scripts, onKeys, othersInFlight, isStrict);
         }
-        boolean isOrdered = isStrict
-                || request.database() != 0
-                || needsOrderOfScript(scripts, request, othersInFlight);
-        Destination next = isOrdered ? strictDestination(request) : relaxedDestination(request);
-        if (othersInFlight && !mayJoin(next, request)) {
+        return othersInFlight
+                        && (isStrictDestination()
+                                ? isIndependent(request)
+                                : isReportAfterCount(request))
+                || tryEnter(keylessDestination(request), 0, request, othersInFlight);
+    }
+
+    private boolean tryAdmitOnKeys(
+            ScriptKeys scripts, DataRequest request, boolean othersInFlight, boolean isStrict) {
+        boolean isOrdered = isStrict || request.isOrdered() || request.database() != 0;
+        boolean followsScript = !isOrdered && needsOrderOfScript(scripts, request, othersInFlight);
+        Destination next = isOrdered || followsScript
+                ? strictDestination(request)
+                : relaxedDestination(request);
+        if (!tryEnter(next, request.database(), request, othersInFlight)) {
+            return false;
+        }
+        if (followsScript && next == Destination.ORDERED) {
+            scriptSlot = request.slot();
+        }
+        return true;
+    }
+
+    private boolean tryEnter(
+            Destination next, int nextDatabase, AnyRequest request, boolean othersInFlight) {
+        if (othersInFlight && !mayJoin(next, nextDatabase, request)) {
             waiting = request;
             return false;
         }
         destination = next;
-        database = next == Destination.DATABASE ? request.database() : 0;
-        scriptSlot = !isStrict && next == Destination.ORDERED ? request.slot() : -1;
+        database = nextDatabase;
+        scriptSlot = -1;
         verb = request.verb();
         writes = request.writes();
         return true;
     }
 
-    /** Like {@link #tryAdmit(ScriptKeys, Request, boolean, boolean)}, for a run, which goes straight to {@link Actor#run}. */
-    public boolean tryAdmit(Run run, boolean othersInFlight) {
-        Destination next = run.database() == 0 ? Destination.ORDERED : Destination.DATABASE;
-        if (othersInFlight && (destination != next || database != run.database())) {
-            waiting = run;
-            return false;
-        }
-        destination = next;
-        database = run.database();
-        scriptSlot = -1;
-        verb = Verb.CALL;
-        return true;
-    }
-
     /** Nothing may overtake a script whose keys are unknown. A request for its slot can follow it without a round trip. */
     private boolean needsOrderOfScript(
-            ScriptKeys scripts, Request request, boolean othersInFlight) {
-        if (!request.hasKey() || request.has(Option.CROSS_SLOT) || request.has(Option.SPLIT)) {
+            ScriptKeys scripts, DataRequest request, boolean othersInFlight) {
+        if (request.isCrossSlot() || request.isSplit()) {
             return false;
         }
         return othersInFlight && scriptSlot >= 0 && request.slot() == scriptSlot
-                || mayUseUndeclaredKeys(scripts, request);
-    }
-
-    private static boolean mayUseUndeclaredKeys(ScriptKeys scripts, Request request) {
-        return request.verb() == Verb.BATCH
-                ? request.parts().stream().anyMatch(part -> mayUseUndeclaredKeys(scripts, part))
-                : request.verb() == Verb.EVAL && scripts.mayUseUndeclaredKeys(request);
+                || request.action().hasScript() && scripts.mayUseUndeclaredKeys(request);
     }
 
     private boolean isStrictDestination() {
@@ -127,18 +128,18 @@ public final class Sequencer {
     }
 
     /** These use no keys. A TRACK precedes each read of a caching client, and a SCRIPT KILL must not wait for its script. */
-    private static boolean isIndependent(Request request) {
+    private static boolean isIndependent(AnyRequest request) {
         return request.verb() == Verb.TRACK
                 || request.verb() == Verb.SCRIPT
                 || request.verb() == Verb.PING;
     }
 
     /** An {@code INFO} consists of the node's reports and a count of the keys, none of which changes anything. */
-    private boolean isReportAfterCount(Request request) {
+    private boolean isReportAfterCount(AnyRequest request) {
         return verb == Verb.COUNT && (request.verb() == Verb.INFO || request.verb() == Verb.STATS);
     }
 
-    private boolean mayJoin(Destination next, Request request) {
+    private boolean mayJoin(Destination next, int nextDatabase, AnyRequest request) {
         if (next == Destination.SPLIT) {
             // The node keeps a split read behind earlier requests. Its repetition would see later
             // writes, so those wait here.
@@ -148,17 +149,17 @@ public final class Sequencer {
                             || destination == Destination.SLOTS && pushes.deferredBytes() == 0;
         }
         return next == destination
-                && (next != Destination.DATABASE || request.database() == database)
+                && (next != Destination.DATABASE || nextDatabase == database)
                 && (next != Destination.CLUSTER || request.verb() == verb)
                 && (next != Destination.SEARCH || !writes && !request.writes())
                 && !pushes.mustPauseFor(request);
     }
 
-    private static Destination strictDestination(Request request) {
-        if (!request.verb().isData() || !request.hasKey() || isUnordered(request)) {
+    private static Destination strictDestination(DataRequest request) {
+        if (isUnordered(request)) {
             return relaxedDestination(request);
         }
-        if (request.invocation() instanceof Args args && args.blocks()) {
+        if (request.blocks()) {
             // Its attempts are requests of the node, which no destination orders with those of the
             // client.
             return Destination.SLOTS;
@@ -166,38 +167,52 @@ public final class Sequencer {
         if (request.database() == 0) {
             return Destination.ORDERED;
         }
-        return request.has(Option.CROSS_SLOT) ? Destination.TRANSACTIONS : Destination.DATABASE;
+        return request.isCrossSlot() && !request.isOrdered()
+                ? Destination.TRANSACTIONS
+                : Destination.DATABASE;
     }
 
     /** The request opts out, reads a chunk of an earlier reply, or was made for splitting before the setting changed. */
-    private static boolean isUnordered(Request request) {
-        return request.optionCount() > 0
-                && ("one".equalsIgnoreCase(request.option(Option.LEVEL))
-                        || request.has(Option.FORWARDED)
-                        || request.has(Option.CURSOR)
-                        || request.has(Option.PER_PRIMARY)
-                        || request.has(Option.SPLIT));
+    private static boolean isUnordered(DataRequest request) {
+        return request.route().level() == Level.ONE
+                || request.route().followsRedirects()
+                || request.readsChunk()
+                || request.isPerPrimary()
+                || request.isSplit();
     }
 
-    private static Destination relaxedDestination(Request request) {
-        if (request.has(Option.CROSS_SLOT)) {
+    private static Destination relaxedDestination(DataRequest request) {
+        if (request.isCrossSlot()) {
             return Destination.TRANSACTIONS;
         }
-        if (request.has(Option.SPLIT)) {
+        if (request.isSplit()) {
             return Destination.SPLIT;
         }
-        if (request.invocation() instanceof Args args
-                && args.command().group() == CommandGroup.SEARCH) {
+        if (isSearch(request)) {
+            return Destination.SEARCH;
+        }
+        return request.action() instanceof BatchAction batch
+                        && batch.anyPart(part -> part.keyCount() == 0)
+                ? Destination.CLUSTER
+                : Destination.SLOTS;
+    }
+
+    private static Destination keylessDestination(AnyRequest request) {
+        if (isSearch(request)) {
             return Destination.SEARCH;
         }
         return concernsCluster(request) ? Destination.CLUSTER : Destination.SLOTS;
     }
 
+    private static boolean isSearch(AnyRequest request) {
+        return request.invocation() instanceof Args args
+                && args.command().group() == CommandGroup.SEARCH;
+    }
+
     /** A scan or a flush reaches the slots one after the other. A subscriber expects the writes before a message to be visible. */
-    private static boolean concernsCluster(Request request) {
+    private static boolean concernsCluster(AnyRequest request) {
         return switch (request.verb()) {
-            case CALL -> !request.hasKey() && (request.writes() || isPing(request));
-            case BATCH -> hasKeylessPart(request);
+            case CALL -> request.writes() || isPing(request);
             case SCAN, COUNT, DELETE_ALL, WAIT_SYNC, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG ->
                 true;
             default -> false;
@@ -205,17 +220,8 @@ public final class Sequencer {
     }
 
     /** The invalidations that the PING of a caching client waits for can be written only after all earlier replies. */
-    private static boolean isPing(Request call) {
+    private static boolean isPing(AnyRequest call) {
         return call.invocation() instanceof Args args && args.name().equals("ping");
-    }
-
-    private static boolean hasKeylessPart(Request batch) {
-        for (Request part : batch.parts()) {
-            if (part.invocation() != null && !part.hasKey()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /**
@@ -228,16 +234,16 @@ public final class Sequencer {
             Actor actor,
             long connection,
             long sequence,
-            Request request,
+            AnyRequest request,
             boolean keepsOrder) {
-        if (destination == Destination.SPLIT
+        if (!(request instanceof DataRequest onKeys)) {
+            actor.request(now, connection, sequence, (Request) request);
+        } else if (destination == Destination.SPLIT
                 ? keepsOrder
-                : isStrictDestination()
-                        && !isIndependent(request)
-                        && (keepsOrder || request.has(Option.CROSS_SLOT))) {
-            actor.orderedRequest(now, connection, sequence, request);
-        } else if (!keepsOrder || isStrictDestination() || pushes.tryStart(sequence, request)) {
-            actor.request(now, connection, sequence, request);
+                : isStrictDestination() && (keepsOrder || onKeys.isCrossSlot())) {
+            actor.keyRequest(now, connection, sequence, onKeys.withOrder(true));
+        } else if (!keepsOrder || pushes.tryStart(sequence, onKeys)) {
+            actor.keyRequest(now, connection, sequence, onKeys);
         }
     }
 
@@ -250,7 +256,8 @@ public final class Sequencer {
     }
 
     public void startDeferred(long now, Actor actor, long connection) {
-        pushes.startReady((request, sequence) -> actor.request(now, connection, sequence, request));
+        pushes.startReady(
+                (request, sequence) -> actor.keyRequest(now, connection, sequence, request));
     }
 
     /** Drops the deferred requests, and passes on their sequences. */
@@ -268,8 +275,8 @@ public final class Sequencer {
     }
 
     /** Removes and returns the waiting request, if there is one. */
-    public @Nullable Inbound release() {
-        Inbound next = waiting;
+    public @Nullable AnyRequest release() {
+        AnyRequest next = waiting;
         waiting = null;
         return next;
     }

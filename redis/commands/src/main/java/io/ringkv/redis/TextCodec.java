@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.ringkv.model.access.Login;
 import io.ringkv.model.actor.WallClock;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -21,6 +22,10 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.call.CallReplies;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.InvalidRequestException;
+import io.ringkv.redis.request.Permissions;
+import io.ringkv.redis.request.Route;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.Session;
 import io.ringkv.redis.wire.RespException;
@@ -34,8 +39,8 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
- * The server's side of a connection that speaks the text protocol. It checks permissions, and runs Redis commands in a
- * {@link Session}, so that they behave as they do in RESP.
+ * The server's side of a connection that speaks the text protocol. It checks permissions, and types the requests on keys. It runs
+ * Redis commands in a {@link Session}, so that they behave as they do in RESP.
  */
 public final class TextCodec implements ClientCodec {
     /**
@@ -59,6 +64,7 @@ public final class TextCodec implements ClientCodec {
     private final LongPredicate mayHold;
     private final WallClock clock;
     private final RequestDecoder decoder;
+    private final RequestParser parser;
     private final TextTransactionGuard transactions = new TextTransactionGuard();
 
     /**
@@ -96,6 +102,7 @@ public final class TextCodec implements ClientCodec {
         this.limits = limits;
         this.mayHold = mayHold;
         this.clock = clock;
+        this.parser = new RequestParser(limits);
         this.decoder = new RequestDecoder(
                 limits, bytes -> mayHold.test(bytes + sessionBytes()), RedisCommands::has);
     }
@@ -127,9 +134,21 @@ public final class TextCodec implements ClientCodec {
         }
         owners.add(part.owner);
         isPartOfCommand = true;
-        return part.inbound instanceof Request request
-                ? TextTransactionGuard.inheritOptions(part.owner.options, request)
-                : part.inbound;
+        return inheritOptions(part.owner.options, part.inbound);
+    }
+
+    private static Inbound inheritOptions(Request line, Inbound part) {
+        if (part instanceof DataRequest request) {
+            try {
+                return RequestParser.inheritOptions(line, request);
+            } catch (InvalidRequestException e) {
+                // The session takes this for the reply to its request.
+                return Refusal.of(e.reply(), false);
+            }
+        }
+        return part instanceof Request request
+                ? TextTransactionGuard.inheritOptions(line, request)
+                : part;
     }
 
     /** Takes the session's new requests, which all belong to this command. Returns whether there were any. */
@@ -142,7 +161,7 @@ public final class TextCodec implements ClientCodec {
     }
 
     private static boolean isUntagged(Inbound found) {
-        if (found instanceof Request request) {
+        if (found instanceof AnyRequest request) {
             return request.tag() == null;
         }
         Reply reply = ((Refusal) found).reply();
@@ -195,17 +214,24 @@ public final class TextCodec implements ClientCodec {
             return refusal(request, refusal);
         }
         client.allowed(request);
-        return marked(login.withPermissions(inDatabase));
+        if (!RequestParser.accepts(inDatabase)) {
+            return inDatabase;
+        }
+        try {
+            boolean mayHaveScript = request.verb() == Verb.EVAL || request.verb() == Verb.BATCH;
+            return marked(parser.parse(inDatabase, mayHaveScript ? Permissions.of(login) : null));
+        } catch (InvalidRequestException e) {
+            return refusal(request, e.reply());
+        }
     }
 
     /** Marks a verb with keys in several slots, so that its connection keeps it in order with other requests. */
-    private static Request marked(Request request) {
+    private static DataRequest marked(DataRequest request) {
         boolean crossesSlots = request.verb() != Verb.CALL
-                && request.verb().supports(Option.CROSS_SLOT)
-                && !request.has(Option.CROSS_SLOT)
-                && request.hasKey()
-                && !request.isIn(request.slot());
-        return crossesSlots ? request.toBuilder().option(Option.CROSS_SLOT).build() : request;
+                && !request.isCrossSlot()
+                && request.keyCount() > 1
+                && !request.action().isIn(request.slot());
+        return crossesSlots ? request.with(Route.Scope.CROSS_SLOT) : request;
     }
 
     private static Refusal refusal(Request request, Reply error) {

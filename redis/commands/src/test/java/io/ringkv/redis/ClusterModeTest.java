@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.model.access.Login;
 import io.ringkv.model.cluster.ViewReplies;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
@@ -56,7 +57,8 @@ class ClusterModeTest {
             in.writeCharSequence(line + "\r\n", StandardCharsets.ISO_8859_1);
         }
         for (Inbound next = target.next(in); next != null; next = target.next(in)) {
-            if (next instanceof Request request) {
+            if (next instanceof AnyRequest any) {
+                Request request = any.toText();
                 requests.add(request);
                 target.write(node.apply(request), out);
             } else if (next instanceof Refusal refusal && refusal.reply() != null) {
@@ -267,11 +269,11 @@ class ClusterModeTest {
         assertThat(requests)
                 .extracting(Request::toString)
                 .containsExactly(
-                        "GET --forwarded a",
-                        "GET --forwarded --level=one b",
-                        "PUT --forwarded c [1 bytes]",
-                        "GET --forwarded d",
-                        "GET --forwarded e");
+                        "CALL --forwarded GET a",
+                        "CALL --forwarded --level=one GET b",
+                        "CALL --forwarded SET c",
+                        "CALL --forwarded GET d",
+                        "CALL --forwarded GET e");
     }
 
     @Test

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +21,15 @@ class PushOrderTest {
 
     private final PushOrder order = new PushOrder();
 
-    private static Request call(String line) {
+    private static DataRequest call(String line) {
+        return call(line, 0);
+    }
+
+    private static DataRequest call(String line, int database) {
         List<byte[]> words =
                 Stream.of(line.split(" ")).map(word -> word.getBytes(UTF_8)).toList();
-        return Request.call(
-                new Args(Objects.requireNonNull(RedisCommands.TABLE.find(words)), words));
+        Args args = new Args(Objects.requireNonNull(RedisCommands.TABLE.find(words)), words);
+        return new DataRequest(new CommandAction(args, false), Route.in(database), Origin.DEFAULT);
     }
 
     private List<Long> startedAfterReplyTo(long sequence) {
@@ -53,9 +59,9 @@ class PushOrderTest {
 
     @Test
     void a_database_of_one_slot_needs_no_wait_but_another_database_does() {
-        assertThat(order.tryStart(0, call("HSET job f v").in(1))).isTrue();
-        assertThat(order.tryStart(1, call("LPUSH queue job").in(1))).isTrue();
-        assertThat(order.tryStart(2, call("LPUSH queue job").in(2))).isFalse();
+        assertThat(order.tryStart(0, call("HSET job f v", 1))).isTrue();
+        assertThat(order.tryStart(1, call("LPUSH queue job", 1))).isTrue();
+        assertThat(order.tryStart(2, call("LPUSH queue job", 2))).isFalse();
     }
 
     @Test
@@ -73,8 +79,8 @@ class PushOrderTest {
         assertThat(order.mustPauseFor(wholeMset("a 1 {t}b 2"))).isTrue();
     }
 
-    private static Request wholeMset(String pairs) {
-        return call("MSET " + pairs).toBuilder().option(Option.PER_PRIMARY).build();
+    private static DataRequest wholeMset(String pairs) {
+        return call("MSET " + pairs).with(Route.Scope.PER_PRIMARY);
     }
 
     @Test

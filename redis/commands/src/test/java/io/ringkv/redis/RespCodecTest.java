@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.model.access.Login;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -65,8 +67,8 @@ class RespCodecTest {
         List<String> requests = new ArrayList<>();
         for (Inbound next = codec.next(in); next != null; next = codec.next(in)) {
             pending.add(next);
-            if (next instanceof Request request) {
-                requests.add(request.verb() + " " + key(request));
+            if (next instanceof AnyRequest request) {
+                requests.add(request.toText().name() + " " + key(request.toText()));
             } else if (next instanceof Refusal refusal) {
                 closes |= refusal.closes();
             }
@@ -82,8 +84,8 @@ class RespCodecTest {
     private String replies(Function<Request, Reply> node) {
         while (!pending.isEmpty()) {
             Inbound next = pending.remove();
-            Reply reply = next instanceof Request request
-                    ? node.apply(request)
+            Reply reply = next instanceof AnyRequest request
+                    ? node.apply(request.toText())
                     : ((Refusal) next).reply();
             if (reply != null) {
                 codec.write(reply, out);
@@ -101,8 +103,13 @@ class RespCodecTest {
         return Reply.ok().withBlock(reply.getBytes(StandardCharsets.UTF_8));
     }
 
+    private static Reply nil(Request request) {
+        return resp(request.longOption(Option.RESP, 2) == 3 ? "_\r\n" : "$-1\r\n");
+    }
+
     private static Reply echoKey(Request request) {
-        return Reply.value(request.key());
+        String key = key(request);
+        return resp("$" + key.length() + "\r\n" + key + "\r\n");
     }
 
     @Test
@@ -137,7 +144,7 @@ class RespCodecTest {
     @Test
     void helloChangesOnlyLaterReplies() {
         send("GET a", "HELLO 3", "GET a", "HELLO 2", "GET a");
-        String replies = replies(request -> Reply.notFound());
+        String replies = replies(RespCodecTest::nil);
         assertThat(replies).startsWith("$-1\r\n" + HELLO_3 + "_\r\n*14\r\n").endsWith("$-1\r\n");
     }
 
@@ -148,7 +155,7 @@ class RespCodecTest {
                         .lines())
                 .containsExactly("-WRONGPASS invalid username-password pair or user is disabled.");
         send("HELLO 3 SETNAME \"a b\"", "HELLO 3 FOO", "HELLO 4", "GET a");
-        assertThat(replies(request -> Reply.notFound()).lines())
+        assertThat(replies(RespCodecTest::nil).lines())
                 .containsExactly(
                         "-ERR Client names cannot contain spaces, newlines or special characters.",
                         "-ERR Syntax error in HELLO option 'FOO'",

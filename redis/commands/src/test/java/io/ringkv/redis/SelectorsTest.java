@@ -9,10 +9,8 @@ import io.ringkv.model.access.Denial;
 import io.ringkv.model.access.Login;
 import io.ringkv.model.access.User;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandPermissions;
@@ -77,12 +75,7 @@ class SelectorsTest {
     void a_command_is_checked_alike_for_a_client_and_its_scripts(
             String rules, String command, String denied) throws BadRuleException, RespException {
         Catalog catalog = catalog(rules);
-        Request script = new Login(catalog)
-                .withPermissions(Request.builder(Verb.EVAL)
-                        .argument("a")
-                        .value(new byte[1])
-                        .build());
-        User ofScript = User.forScript(Objects.requireNonNull(script.option(Option.RIGHTS)));
+        User ofScript = User.forScript(new Login(catalog).scriptRules());
         for (User user : List.of(catalog.defaultUser(), ofScript)) {
             Args args = RedisCommands.TABLE.parse(MapKeyStore.words(command));
             assertThat(text(CommandPermissions.denial(user, args, 0))).isEqualTo(denied);

@@ -2,8 +2,21 @@ package io.ringkv.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.RunAction;
+import io.ringkv.redis.request.ScriptAction;
+import io.ringkv.redis.request.ScriptOptions;
+import io.ringkv.redis.request.VerbAction;
+import io.ringkv.redis.request.VerbOptions;
 import io.ringkv.redis.wire.RespException;
 
 import org.junit.jupiter.api.Test;
@@ -13,10 +26,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
 
 class SequencerTest {
-    private static final Request PUT = Request.of(Verb.PUT, new byte[1], new byte[7]);
+    private static final DataRequest PUT = put(0);
 
     private final Sequencer sequencer = new Sequencer();
 
@@ -77,8 +91,8 @@ class SequencerTest {
     @ParameterizedTest
     @CsvSource({"0, 1, false", "1, 0, false", "1, 2, false", "1, 1, true"})
     void with_strict_another_database_waits(int first, int second, boolean joins) {
-        assertThat(tryAdmit(PUT.in(first), false, true)).isTrue();
-        assertThat(tryAdmit(PUT.in(second), true, true)).isEqualTo(joins);
+        assertThat(tryAdmit(put(first), false, true)).isTrue();
+        assertThat(tryAdmit(put(second), true, true)).isEqualTo(joins);
     }
 
     @ParameterizedTest
@@ -99,19 +113,52 @@ class SequencerTest {
     @CsvSource({"false, b, true", "true, b, false", "true, a, true"})
     void with_relaxed_other_slots_wait_for_a_script_that_may_use_undeclared_keys(
             boolean mayUseThem, String key, boolean joins) throws RespException {
-        Request script =
-                Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
+        byte[] own = {'a'};
+        DataRequest script = request(
+                new ScriptAction(
+                        own,
+                        new ScriptCall(false, new byte[1], List.of(own), List.of()),
+                        new ScriptOptions(false, false, false, false, ScriptOptions.Report.NONE),
+                        null,
+                        null),
+                0);
         assertThat(sequencer.tryAdmit(eval -> mayUseThem, script, false, false)).isTrue();
         assertThat(tryAdmit(call("SET " + key + " 1"), true, false)).isEqualTo(joins);
     }
 
-    private boolean tryAdmit(Request request, boolean othersInFlight, boolean isStrict) {
+    @Test
+    void a_run_stays_ordered_after_a_change_of_the_setting() throws RespException {
+        DataRequest run =
+                new RunAction(List.of(args("SET a 1"), args("GET b")), 0, false).toRequest();
+        assertThat(tryAdmit(PUT, false, true)).isTrue();
+        assertThat(tryAdmit(run, true, false)).isTrue();
+        assertThat(tryAdmit(call("GET a"), true, false)).isFalse();
+    }
+
+    private boolean tryAdmit(AnyRequest request, boolean othersInFlight, boolean isStrict) {
         return sequencer.tryAdmit(eval -> true, request, othersInFlight, isStrict);
     }
 
-    private static Request call(String line) throws RespException {
-        return Request.call(RedisCommands.TABLE.parse(Stream.of(line.split(" "))
+    private static DataRequest put(int database) {
+        return request(
+                new VerbAction(Verb.PUT, new byte[1], new byte[7], VerbOptions.NONE), database);
+    }
+
+    /** A command without keys has no typed form. */
+    private static AnyRequest call(String line) throws RespException {
+        Args args = args(line);
+        return args.keys().isEmpty()
+                ? Request.call(args)
+                : request(new CommandAction(args, false), 0);
+    }
+
+    private static DataRequest request(Action action, int database) {
+        return new DataRequest(action, Route.in(database), Origin.DEFAULT);
+    }
+
+    private static Args args(String line) throws RespException {
+        return RedisCommands.TABLE.parse(Stream.of(line.split(" "))
                 .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                .toList()));
+                .toList());
     }
 }

@@ -9,6 +9,7 @@ import io.ringkv.model.access.Catalog;
 import io.ringkv.model.access.Login;
 import io.ringkv.model.access.User;
 import io.ringkv.model.record.StoredValue;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
@@ -19,6 +20,10 @@ import io.ringkv.protocol.Request;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Permissions;
+import io.ringkv.redis.request.ScriptAction;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.state.CommandMonitor;
 
@@ -50,7 +55,8 @@ class TextCodecTest {
         ByteBuf in = Unpooled.copiedBuffer(String.join("\n", lines) + "\n", StandardCharsets.UTF_8);
         ByteBuf out = Unpooled.buffer();
         for (Inbound next = codec.next(in); next != null; next = codec.next(in)) {
-            if (next instanceof Request request) {
+            if (next instanceof AnyRequest any) {
+                Request request = any.toText();
                 received.add(request);
                 codec.write(execute(request).withTag(request.tag()), out);
             } else {
@@ -153,6 +159,43 @@ class TextCodecTest {
     }
 
     @Test
+    void an_invalid_request_id_refuses_a_write_but_not_a_read() {
+        assertThat(type("@1 PUT --request-id=x a 1", "@2 SET --request-id=x a 1"))
+                .satisfiesExactly(
+                        verb -> assertThat(verb).startsWith("@1 ERR FATAL BAD_ARGUMENT"),
+                        command -> assertThat(command).startsWith("@2 ERR FATAL COMMAND_FAILED"))
+                .allMatch(reply -> reply.contains("a request id is"));
+        assertThat(received).isEmpty();
+        assertThat(type("STRLEN --request-id=x a")).containsExactly("OK value=0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "EVAL \"return 1\" 1 a",
+                "MULTI\nEVAL \"return 1\" 1 a\nEXEC",
+                "EVAL --length=28 a\n*3\r\n$4\r\neval\r\n$1\r\nx\r\n$1\r\n0\r\n",
+                "BATCH --count=1\nEVAL --length=28 a\n*3\r\n$4\r\neval\r\n$1\r\nx\r\n$1\r\n0\r\n"
+            })
+    void a_script_has_the_permissions_of_its_user_however_it_is_sent(String lines)
+            throws BadRuleException {
+        login.updateCatalog(Catalog.NONE.with(User.DEFAULT, List.of("resetkeys", "~a")));
+        ByteBuf in = Unpooled.copiedBuffer(lines + "\n", StandardCharsets.UTF_8);
+        List<Action> sent = new ArrayList<>();
+        for (Inbound next = codec.next(in); next != null; next = codec.next(in)) {
+            if (next instanceof DataRequest request) {
+                sent.addAll(request.action().parts());
+            }
+        }
+        assertThat(sent)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        ScriptAction.class,
+                        script -> assertThat(script.permissions())
+                                .isEqualTo(new Permissions("~a &* +@all", login.user())));
+    }
+
+    @Test
     void the_database_option_of_a_queued_line_must_agree_with_a_queued_select() {
         assertThat(type("MULTI", "SELECT 1", "CALL --db=0 FLUSHDB", "EXEC"))
                 .last()
@@ -193,7 +236,7 @@ class TextCodecTest {
     @Test
     void a_tagged_reply_may_overtake_a_typed_command() {
         ByteBuf in = Unpooled.copiedBuffer("STRLEN a\n@9 GET b\n", StandardCharsets.UTF_8);
-        Request typed = (Request) codec.next(in);
+        Request typed = ((DataRequest) codec.next(in)).toText();
         codec.next(in);
         ByteBuf out = Unpooled.buffer();
         codec.write(Reply.notFound().withTag("9"), out);

@@ -11,6 +11,7 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.request.Permissions;
 import io.ringkv.redis.wire.RespException;
 
 import org.junit.jupiter.api.Test;
@@ -106,13 +107,11 @@ class VerbPermissionsTest {
     @Test
     void a_script_carries_the_permissions_of_its_user() throws BadRuleException {
         Login login = new Login(with(Catalog.NONE, User.DEFAULT, "resetkeys", "~a", "-@admin"));
-        Request script =
-                Request.builder(Verb.EVAL).argument("a").value(new byte[1]).build();
-        String permissions = login.withPermissions(script).option(Option.RIGHTS);
+        String permissions = Permissions.of(login).rules();
         assertThat(permissions).isEqualTo("~a &* +@all -@admin");
         assertThat(User.forScript(String.valueOf(permissions)).root().commandRules())
                 .isEqualTo("+@all -@admin");
-        assertThat(new Login(Catalog.NONE).withPermissions(script)).isSameAs(script);
+        assertThat(Permissions.of(new Login(Catalog.NONE))).isNull();
     }
 
     /** A mutating verb that is missing from the permission table would throw instead of being refused. */

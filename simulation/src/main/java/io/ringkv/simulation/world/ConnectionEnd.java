@@ -7,21 +7,24 @@ import io.ringkv.model.actor.ClientInfo;
 import io.ringkv.model.actor.ReplyOrder;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Incoming;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.message.Message;
+import io.ringkv.redis.RequestParser;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.Sequencer;
+import io.ringkv.redis.request.InvalidRequestException;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.redis.state.ServerState;
@@ -39,6 +42,8 @@ import java.util.function.Consumer;
 
 /** One end of a simulated connection: delivers bytes to the other end in order, and decodes those that arrive. */
 final class ConnectionEnd {
+    private static final RequestParser PARSER = new RequestParser(SimNetwork.LIMITS);
+
     private final SimNetwork network;
     private final World world;
     private final Invariants invariants;
@@ -101,7 +106,7 @@ final class ConnectionEnd {
         if (rules.isEnabled(Rule.O1)) {
             client.join(server, () -> false);
         }
-        client.useRuns(() -> Run.KEYS_MAX);
+        client.useRuns(() -> RunAction.KEYS_MAX);
         resp = new RespCodec(
                 client,
                 Login.ofServer(),
@@ -236,11 +241,7 @@ final class ConnectionEnd {
             if (in == null) {
                 return;
             }
-            if (in instanceof Run run) {
-                if (sequencer.tryAdmit(run, order.pending() > 0)) {
-                    actor.run(owner.clock(), id, order.register(null), run);
-                }
-            } else if (!(in instanceof Request request)) {
+            if (!(in instanceof AnyRequest request)) {
                 answer(order.register(null), Reply.ok());
             } else if (sequencer.tryAdmit(
                     actor, request, order.pending() > 0, server.isStrict() && !isReadOnly())) {
@@ -253,6 +254,19 @@ final class ConnectionEnd {
         return sequencer.hasWaitingRequest()
                 ? order.pending() > 0
                 : codec.isPaused() || !mailbox.isEmpty() && codec.isBetweenCommands();
+    }
+
+    /** The clients of the text protocol accept replies out of order, so no request waits for another. */
+    private void start(Actor actor, long sequence, Request text) {
+        try {
+            AnyRequest request = RequestParser.accepts(text) ? PARSER.parse(text, null) : text;
+            if (sequencer.tryAdmit(
+                    actor, request, false, server.isStrict() && !accessControl.isServer())) {
+                sequencer.start(owner.clock(), actor, id, sequence, request, false);
+            }
+        } catch (InvalidRequestException e) {
+            answer(sequence, e.reply());
+        }
     }
 
     private void decode(Actor actor) {
@@ -282,14 +296,7 @@ final class ConnectionEnd {
                     if (request.verb().isData() && request.hasKey()) {
                         tracked.put(sequence, invariants.requested(request));
                     }
-                    // These clients accept replies out of order, so no request waits for another.
-                    if (sequencer.tryAdmit(
-                            actor,
-                            request,
-                            false,
-                            server.isStrict() && !accessControl.isServer())) {
-                        sequencer.start(owner.clock(), actor, id, sequence, request, false);
-                    }
+                    start(actor, sequence, request);
                 } else if (in instanceof Refusal refusal) {
                     throw new IllegalStateException(
                             "a simulated process sent a malformed request: " + refusal);

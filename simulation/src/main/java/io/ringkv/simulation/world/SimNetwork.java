@@ -10,6 +10,7 @@ import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.model.settings.Setting;
 import io.ringkv.model.settings.Settings;
 import io.ringkv.protocol.Formats;
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Push;
@@ -450,9 +451,9 @@ public final class SimNetwork {
 
         @Override
         public void recordForwarded(
-                long connection, long arrivedAt, Supplier<Request> request, Reply reply) {
-            // A server builds the request only if it was slow, so a failure would be rare.
-            Request unused = request.get();
+                long connection, long arrivedAt, KeyRequest request, Reply reply) {
+            // A server converts the request only if it was slow, so a failure would be rare.
+            Request unused = request.toText();
         }
 
         @Override

@@ -8,14 +8,15 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.turn.Service;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.port.DiskEvents;
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Push;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.actor.Actor;
 import io.ringkv.protocol.view.View;
-import io.ringkv.redis.command.ScriptCall;
-import io.ringkv.redis.request.RunAction;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.ScriptAction;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -57,19 +58,20 @@ public final class NodeCore implements Actor, DiskEvents {
     }
 
     @Override
-    public void orderedRequest(long now, long connection, long sequence, Request request) {
-        router.data(now, connection, sequence, request, true);
+    public void keyRequest(long now, long connection, long sequence, KeyRequest request) {
+        router.data(now, connection, sequence, (DataRequest) request);
     }
 
     @Override
-    public void run(long now, long connection, long sequence, Run run) {
-        parts.data.admit(now, connection, sequence, RunAction.requestOf(run), null);
-    }
-
-    @Override
-    public boolean mayUseUndeclaredKeys(Request eval) {
-        return !(eval.parsedValue() instanceof ScriptCall call
-                && parts.requests.scripts.usesOnlyDeclaredKeys(call));
+    public boolean mayUseUndeclaredKeys(KeyRequest request) {
+        for (Action part : ((DataRequest) request).action().parts()) {
+            if (part instanceof ScriptAction script
+                    && !(script.isRoutedByItsKeys()
+                            && parts.requests.scripts.usesOnlyDeclaredKeys(script.call()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

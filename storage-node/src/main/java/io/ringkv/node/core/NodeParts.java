@@ -173,7 +173,7 @@ final class NodeParts {
         frameSender = new FrameSender(peers);
         PermissionCache permissions =
                 new PermissionCache(() -> views.view().format() < Formats.SAFE_DEFAULTS);
-        parser = new RequestParser(config.bounds().limits(), permissions);
+        parser = new RequestParser(config.bounds().limits());
         frameReceiver = new FrameReceiver(network, permissions);
         ClusterClock clock = new ClusterClock(ports.clock());
         replies = new OperationReplies(

@@ -11,7 +11,6 @@ import io.ringkv.node.core.execution.script.ScriptTable;
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.request.forward.PeerScripts;
-import io.ringkv.node.core.service.clients.ClientServices;
 import io.ringkv.node.core.service.copy.LiveCopies;
 import io.ringkv.node.core.service.scan.Flushes;
 import io.ringkv.node.core.service.search.Searches;
@@ -20,6 +19,7 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.RequestParser;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.InvalidRequestException;
 
@@ -35,8 +35,8 @@ final class RequestRouter {
     }
 
     void request(long now, long connection, long sequence, Request request) {
-        if (request.verb().isData()) {
-            data(now, connection, sequence, request, false);
+        if (RequestParser.accepts(request)) {
+            parse(now, connection, sequence, request);
             return;
         }
         if (request.verb() == Verb.FORWARD) {
@@ -86,6 +86,7 @@ final class RequestRouter {
                                 reply -> parts.network.sendReply(connection, sequence, reply));
             case SCAN, COUNT, DELETE_ALL, WAIT_SYNC ->
                 scan(now, connection, sequence, ScanRequest.of(request));
+            case CALL -> call(now, connection, sequence, request);
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
             case SEARCH -> searchPart(now, connection, sequence, request);
             case BACKUP -> backup(now, connection, sequence, request);
@@ -168,40 +169,37 @@ final class RequestRouter {
         return isServer(connection) ? parts.views.view() : parts.views.view().byNode();
     }
 
-    void data(long now, long connection, long sequence, Request request, boolean isOrdered) {
-        if (ClientServices.serves(request)) {
-            parts.data.routeArrivals(now);
-            if (Searches.serves(request)) {
-                parts.searches.call(
-                        now,
-                        connection,
-                        request,
-                        parts.catalog,
-                        reply -> parts.network.sendReply(connection, sequence, reply));
-            } else {
-                parts.clients.call(now, connection, sequence, request);
-            }
+    /** Executes a Redis command without keys. */
+    private void call(long now, long connection, long sequence, Request call) {
+        if (Searches.serves(call)) {
+            parts.searches.call(
+                    now,
+                    connection,
+                    call,
+                    parts.catalog,
+                    reply -> parts.network.sendReply(connection, sequence, reply));
         } else {
-            admit(now, connection, sequence, request, isOrdered);
+            parts.clients.call(connection, sequence, call);
         }
     }
 
-    private void admit(
-            long now, long connection, long sequence, Request request, boolean isOrdered) {
-
-        DataRequest parsed;
+    /** Only a caller without a codec passes a request on keys as text. */
+    private void parse(long now, long connection, long sequence, Request request) {
         try {
-            parsed = parts.parser.parse(request);
+            data(now, connection, sequence, parts.parser.parse(request, null));
         } catch (InvalidRequestException e) {
             parts.network.sendReply(connection, sequence, e.reply());
-            return;
         }
-        parts.data.admit(
-                now,
-                connection,
-                sequence,
-                parts.clients.withWriter(connection, isOrdered ? parsed.withOrder(true) : parsed),
-                null);
+    }
+
+    void data(long now, long connection, long sequence, DataRequest request) {
+        if (request.blocks()) {
+            parts.data.routeArrivals(now);
+            parts.clients.block(now, connection, sequence, request);
+        } else {
+            parts.data.admit(
+                    now, connection, sequence, parts.clients.withWriter(connection, request), null);
+        }
     }
 
     private void setConfig(long now, long connection, long sequence, Request request) {

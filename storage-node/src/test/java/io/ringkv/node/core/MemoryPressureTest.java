@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
+import io.ringkv.node.core.request.codec.ParsedLines;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.codec.RespArray;
@@ -120,9 +121,10 @@ class MemoryPressureTest {
         call("SRANDMEMBER", KEY, "-4000");
         node.runScript();
         primary.acknowledgeAndConfirm();
-        primary.execute("CALL --cursor=" + node.lastClientReply().field("cursor") + " SRANDMEMBER "
-                + KEY + " -4000");
-
+        node.client(ParsedLines.chunk(
+                "CALL SRANDMEMBER " + KEY + " -4000", node.lastClientReply().field("cursor")));
+        primary.acknowledgeAndConfirm();
+        assertThat(node.lastClientReply().isOk()).isTrue();
         primary.runFor(15);
         assertThat(node.memory.used(Purpose.COMMANDS)).isPositive();
 

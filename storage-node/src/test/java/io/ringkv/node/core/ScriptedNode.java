@@ -454,6 +454,10 @@ public final class ScriptedNode implements NodeDisk {
         turn(() -> core.request(now, CLIENT, ++sequences, request.build()));
     }
 
+    public void client(DataRequest request) {
+        turn(() -> core.keyRequest(now, CLIENT, ++sequences, request));
+    }
+
     /** Sends several requests in one turn. */
     public void pipeline(List<Request.Builder> requests) {
         turn(() -> requests.forEach(

@@ -1,10 +1,9 @@
 package io.ringkv.runtime.flow;
 
 import io.ringkv.model.actor.ReplyOrder;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,18 +32,9 @@ public final class Pipeline {
     }
 
     /** Returns the sequence number for the request's reply. */
-    public long arrived(Request request) {
+    public long arrived(AnyRequest request) {
         long sequence = order.register(request.tag());
         budget.arrived(sequence, request);
-        countRequests();
-        countReplyBytes();
-        return sequence;
-    }
-
-    /** Returns the sequence number for the run's reply. */
-    public long arrived(Run run) {
-        long sequence = order.register(null);
-        budget.arrived(sequence, run);
         countRequests();
         countReplyBytes();
         return sequence;

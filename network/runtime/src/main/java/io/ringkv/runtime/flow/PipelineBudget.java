@@ -1,10 +1,13 @@
 package io.ringkv.runtime.flow;
 
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Status;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
+import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.session.PerPrimaryRequests;
 
 import java.util.Arrays;
@@ -73,34 +76,42 @@ final class PipelineBudget {
         return bytes + awaitedBytes();
     }
 
-    void arrived(long sequence, Request request) {
-        long size = request.valueBytes();
-        for (int i = 0; i < request.argumentCount(); i++) {
-            size += request.argumentBytes(i);
+    void arrived(long sequence, AnyRequest request) {
+        long size = request.valueBytes() + argumentBytes(request);
+        add(
+                sequence,
+                (int) Math.min(size, Integer.MAX_VALUE),
+                weightOf(request),
+                request.commandCount());
+    }
+
+    private static long argumentBytes(AnyRequest request) {
+        if (request instanceof Request text) {
+            long size = 0;
+            for (int i = 0; i < text.argumentCount(); i++) {
+                size += text.argumentBytes(i);
+            }
+            return size;
         }
-        add(sequence, (int) Math.min(size, Integer.MAX_VALUE), weightOf(request), 1);
+        return ((DataRequest) request).action() instanceof VerbAction verb ? verb.key().length : 0;
     }
 
     /** The node splits such a write into an operation per key, some hundred at a time. A read takes far less for each. */
-    private static int weightOf(Request request) {
-        if (!request.isSplit()) {
-            return 1;
+    private static int weightOf(AnyRequest request) {
+        if (!(request instanceof DataRequest split && (split.isSplit() || split.isPerPrimary()))) {
+            return request.commandCount();
         }
-        int keys = Math.min(request.keyCount(), PerPrimaryRequests.KEYS_MAX);
-        return request.writes() ? keys : 1 + keys / READ_KEYS_PER_REQUEST;
+        int keys = Math.min(split.keyCount(), PerPrimaryRequests.KEYS_MAX);
+        return split.writes() ? keys : 1 + keys / READ_KEYS_PER_REQUEST;
     }
 
     void arrived(long sequence, int cost) {
         add(sequence, cost, 1, 1);
     }
 
-    void arrived(long sequence, Run run) {
-        add(sequence, (int) run.valueBytes(), run.size(), run.size());
-    }
-
     /** Returns how many commands fit into the limits, and probably into the output of one run; at least 1. */
     int runCommandsMax() {
-        long replyBytesMax = Math.min(bytesMax - estimatedBytes(), Run.REPLY_BYTES_MAX / 2);
+        long replyBytesMax = Math.min(bytesMax - estimatedBytes(), RunAction.REPLY_BYTES_MAX / 2);
         return (int)
                 Math.max(1, Math.min(countMax - count, replyBytesMax / (expectedReplyBytes + 1)));
     }

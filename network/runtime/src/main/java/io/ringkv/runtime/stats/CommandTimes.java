@@ -1,9 +1,7 @@
 package io.ringkv.runtime.stats;
 
-import io.ringkv.protocol.Option;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandObserver;
@@ -53,16 +51,8 @@ public final class CommandTimes implements CommandObserver {
         return parts[(int) sequence & parts.length - 1];
     }
 
-    public void started(long sequence, Request request) {
-        started(sequence, 1, request.optionCount() == 0 ? null : request.option(Option.TRACE));
-    }
-
     /** Each command of a run takes as long as the whole. */
-    public void started(long sequence, Run run) {
-        started(sequence, run.size(), null);
-    }
-
-    private void started(long sequence, int commands, @Nullable String traceId) {
+    public void started(long sequence, AnyRequest request) {
         while (at(sequence).sequence >= 0) {
             Part[] old = parts;
             parts = new Part[2 * old.length];
@@ -75,8 +65,8 @@ public final class CommandTimes implements CommandObserver {
         Part part = at(sequence);
         part.sequence = sequence;
         part.tookNanos = 0;
-        part.commands = commands;
-        part.trace = traceId;
+        part.commands = request.commandCount();
+        part.trace = request.trace();
     }
 
     /** Whether this request is a part of a command. */

@@ -2,13 +2,13 @@ package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.keys.KeyText;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -78,23 +78,20 @@ public final class HotKeys {
         windowBegan = now;
     }
 
-    void sample(long now, Request request) {
-        int first = ThreadLocalRandom.current().nextInt(sampleOneIn);
-        if (request.isSplit()) {
-            List<byte[]> keys = request.keys();
-            for (int i = first; i < keys.size(); i += sampleOneIn) {
-                count(now, request.database(), keys.get(i));
-            }
-        } else if (first == 0 && request.hasKey()) {
-            count(now, request.database(), request.key());
-        }
-    }
-
-    void sample(long now, Run run) {
+    /** A split command counts for each of its keys, and any other for its first. */
+    void sample(long now, DataRequest request) {
+        boolean isSplit = request.isSplit() || request.isPerPrimary();
+        int count = isSplit ? request.keyCount() : request.commandCount();
+        Action action = request.action();
         for (int i = ThreadLocalRandom.current().nextInt(sampleOneIn);
-                i < run.size();
+                i < count;
                 i += sampleOneIn) {
-            count(now, run.database(), run.command(i).keys().get(0));
+            count(
+                    now,
+                    request.database(),
+                    action instanceof RunAction run
+                            ? run.commands().get(i).keys().get(0)
+                            : isSplit ? action.keys().get(i) : action.key());
         }
     }
 

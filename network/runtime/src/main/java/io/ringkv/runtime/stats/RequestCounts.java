@@ -1,11 +1,15 @@
 package io.ringkv.runtime.stats;
 
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.command.Args;
+import io.ringkv.redis.command.Command;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -64,17 +68,32 @@ public final class RequestCounts {
         return byName.computeIfAbsent(name, any -> new CommandCounters());
     }
 
-    void record(Request request, Reply reply, long tookNanos) {
+    void record(AnyRequest request, Reply reply, long tookNanos) {
         Invocation command = request.invocation();
-        if (command == null) {
-            record(of(request.verb()), reply, false, tookNanos, 1);
+        if (command != null) {
+            record(named(command.name()), reply, true, tookNanos, 1);
+        } else if (request instanceof DataRequest onKeys
+                && onKeys.action() instanceof RunAction run) {
+            recordRun(run, reply, tookNanos);
         } else {
-            record(command, reply, tookNanos, 1);
+            record(of(request.verb()), reply, false, tookNanos, 1);
         }
     }
 
-    void record(Invocation command, Reply reply, long tookNanos, int times) {
-        record(named(command.name()), reply, true, tookNanos, times);
+    /** Consecutive commands with the same name and outcome share one lookup. */
+    private void recordRun(RunAction run, Reply reply, long tookNanos) {
+        List<Args> commands = run.commands();
+        boolean isOneOutput = reply.isOk() && reply.items().isEmpty();
+        for (int first = 0, end; first < commands.size(); first = end) {
+            Command command = commands.get(first).command();
+            end = first + 1;
+            while (isOneOutput
+                    && end < commands.size()
+                    && commands.get(end).command().equals(command)) {
+                end++;
+            }
+            record(named(command.name()), run.replyTo(first, reply), true, tookNanos, end - first);
+        }
     }
 
     private static void record(

@@ -1,18 +1,17 @@
 package io.ringkv.runtime.stats;
 
-import io.ringkv.protocol.Inbound;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Invocation;
+import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
+import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +23,7 @@ public final class RequestTimes {
     /** Must be a power of two. Most connections have one request in flight at a time. */
     private static final int INITIAL_CAPACITY = 4;
 
-    /** {@code PUT} counts as {@code SET}, whose short path it is. */
+    /** {@code PUT} counts as {@code SET}, whose permission it needs too. */
     private static final List<String> VERB_NAMES = Stream.of(Verb.values())
             .map(verb -> verb == Verb.PUT ? "set" : verb.name().toLowerCase(Locale.ROOT))
             .toList();
@@ -36,7 +35,7 @@ public final class RequestTimes {
     private final CommandTimes commands;
     private final Activity activity;
     private final String from;
-    private @Nullable Inbound[] requests = new @Nullable Inbound[INITIAL_CAPACITY];
+    private @Nullable AnyRequest[] requests = new @Nullable AnyRequest[INITIAL_CAPACITY];
     private long[] started = new long[INITIAL_CAPACITY];
     private long first;
     private long next;
@@ -71,7 +70,7 @@ public final class RequestTimes {
     }
 
     /** Records the start of a request. Sequences only increase, with gaps for requests that are not timed. */
-    public void started(long sequence, long now, Inbound request) {
+    public void started(long sequence, long now, AnyRequest request) {
         if (inFlight == 0) {
             first = sequence;
         }
@@ -85,13 +84,13 @@ public final class RequestTimes {
     }
 
     /** Returns the request with this sequence while it is in flight; otherwise null. */
-    public @Nullable Inbound inFlight(long sequence) {
+    public @Nullable AnyRequest inFlight(long sequence) {
         return sequence >= first && sequence < next ? requests[indexOf(sequence)] : null;
     }
 
     /** Records that the actor has replied. The time that the reply then waits for earlier replies does not count. */
     public void finished(long sequence, long now, Reply reply) {
-        Inbound finished = inFlight(sequence);
+        AnyRequest finished = inFlight(sequence);
         if (finished == null) {
             return;
         }
@@ -99,26 +98,10 @@ public final class RequestTimes {
         inFlight--;
         long took = now - started[indexOf(sequence)];
         commands.finished(sequence, took);
-        if (finished instanceof Run run) {
-            record(now, run, reply, took);
-        } else {
-            record(now, (Request) finished, reply, took, !commands.has(sequence));
-        }
+        record(now, finished, reply, took, !commands.has(sequence));
         while (first < next && requests[indexOf(first)] == null) {
             first++;
         }
-    }
-
-    private void record(long now, Run run, Reply reply, long took) {
-        latencies.add(now, took, run.size());
-        boolean isOneOutput = reply.isOk() && reply.items().isEmpty();
-        for (int first = 0, end; first < run.size(); first = end) {
-            end = isOneOutput ? run.endOfSameCommand(first) : first + 1;
-            counts.record(run.command(first), run.replyTo(first, reply), took, end - first);
-        }
-        activity.hotKeys().sample(now, run);
-        activity.prefixes().sample(now, run);
-        recordSpike(took);
     }
 
     private void recordSpike(long took) {
@@ -128,42 +111,46 @@ public final class RequestTimes {
     }
 
     /** @param isOwn false for a part of a command */
-    private void record(long now, Request request, Reply reply, long took, boolean isOwn) {
+    private void record(long now, AnyRequest request, Reply reply, long took, boolean isOwn) {
         if (request.verb().isData()) {
-            latencies.add(now, took, 1);
+            latencies.add(now, took, request.commandCount());
             if (!fromServer) {
                 counts.record(request, reply, took);
                 if (isOwn) {
                     countAsCommand(request, reply, took);
                 }
-                activity.hotKeys().sample(now, request);
-                activity.prefixes().sample(now, request, reply);
-            }
-
-            if (!fromServer) {
+                if (request instanceof DataRequest onKeys) {
+                    activity.hotKeys().sample(now, onKeys);
+                    activity.prefixes().sample(now, onKeys, reply);
+                }
                 recordSpike(took);
             }
         }
-
         if (isOwn && log.isSlow(took)) {
-            log(request, took, SlowRequest.statusOf(reply));
+            log(request, took, SlowRequest.statusOf(reply), false);
         }
     }
 
     /** Records a request that another node has forwarded in a frame. */
-    public void recordForwarded(long now, long arrivedAt, Supplier<Request> request, Reply reply) {
+    public void recordForwarded(long now, long arrivedAt, KeyRequest request, Reply reply) {
         long took = now - arrivedAt;
         latencies.add(now, took, 1);
         if (log.isSlow(took)) {
-            log(request.get(), took, SlowRequest.statusOf(reply));
+            log(request, took, SlowRequest.statusOf(reply), true);
         }
     }
 
-    private void log(Request request, long took, String status) {
-        log.add(SlowRequest.of(activity.server().nextSlowLogId(), request, took, status, from));
+    private void log(AnyRequest request, long took, String status, boolean isInFrame) {
+        log.add(SlowRequest.of(
+                activity.server().nextSlowLogId(),
+                request.toText(),
+                took,
+                status,
+                from,
+                isInFrame));
     }
 
-    private void countAsCommand(Request request, Reply reply, long took) {
+    private void countAsCommand(AnyRequest request, Reply reply, long took) {
         Invocation command = request.invocation();
         boolean hasRespReply = command != null || request.verb() == Verb.EVAL;
         commandCounts.record(
@@ -181,15 +168,13 @@ public final class RequestTimes {
     public void clientDisconnected() {
         long now = System.nanoTime();
         for (long sequence = first; inFlight > 0 && sequence < next; sequence++) {
-            Inbound pending = requests[indexOf(sequence)];
+            AnyRequest pending = requests[indexOf(sequence)];
             if (pending != null) {
                 inFlight--;
                 requests[indexOf(sequence)] = null;
                 long took = now - started[indexOf(sequence)];
-                if (pending instanceof Request request
-                        && !commands.has(sequence)
-                        && log.isSlow(took)) {
-                    log(request, took, SlowRequest.CLIENT_LEFT);
+                if (!commands.has(sequence) && log.isSlow(took)) {
+                    log(pending, took, SlowRequest.CLIENT_LEFT, false);
                 }
             }
         }
@@ -200,10 +185,10 @@ public final class RequestTimes {
     }
 
     private void grow() {
-        @Nullable Inbound[] oldRequests = requests;
+        @Nullable AnyRequest[] oldRequests = requests;
         long[] oldStarted = started;
         int mask = oldRequests.length - 1;
-        requests = new @Nullable Inbound[2 * oldRequests.length];
+        requests = new @Nullable AnyRequest[2 * oldRequests.length];
         started = new long[2 * oldStarted.length];
         for (long sequence = first; sequence < first + oldRequests.length; sequence++) {
             requests[indexOf(sequence)] = oldRequests[(int) sequence & mask];

@@ -48,7 +48,14 @@ record SlowRequest(
     private static final int WORDS_MAX = 32;
     private static final int WORD_BYTES_MAX = 128;
 
-    static SlowRequest of(long id, Request request, long tookNanos, String status, String from) {
+    /** @param isInFrame whether the request came in a frame of another node */
+    static SlowRequest of(
+            long id,
+            Request request,
+            long tookNanos,
+            String status,
+            String from,
+            boolean isInFrame) {
         return new SlowRequest(
                 id,
                 request.name(),
@@ -58,8 +65,8 @@ record SlowRequest(
                 status,
                 from,
                 "",
-                request.option(Option.TRACE),
-                request.has(Option.FORWARDED) && request.has(Option.EPOCH),
+                request.trace(),
+                isInFrame || request.has(Option.FORWARDED) && request.has(Option.EPOCH),
                 request.invocation() instanceof Args args ? shortened(args) : null);
     }
 

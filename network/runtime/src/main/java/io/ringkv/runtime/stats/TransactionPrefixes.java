@@ -2,9 +2,9 @@ package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -23,20 +23,21 @@ public final class TransactionPrefixes {
         prefixes = new HotKeys(now, SAMPLE_ONE_IN);
     }
 
-    /** Only the reply tells whether a script has left its slot. */
-    void sample(long now, Request request, Reply reply) {
-        if (ThreadLocalRandom.current().nextInt(SAMPLE_ONE_IN) == 0
-                && reply.field(Option.CROSS_SLOT.wireName()) != null) {
-            count(now, request.database(), request.keys());
-        }
-    }
-
-    void sample(long now, Run run) {
+    /** The commands of a run go by their keys. For any other request, such as a script, the reply tells whether it has left its slot. */
+    void sample(long now, DataRequest request, Reply reply) {
+        int database = request.database();
         for (int i = ThreadLocalRandom.current().nextInt(SAMPLE_ONE_IN);
-                i < run.size();
+                i < request.commandCount();
                 i += SAMPLE_ONE_IN) {
-            if (run.command(i) instanceof Args command && !command.isInOneSlot(run.database())) {
-                count(now, run.database(), command.keys());
+            Args command = request.action() instanceof RunAction run
+                    ? run.commands().get(i)
+                    : request.invocation();
+            if (request.isOrdered() && command != null) {
+                if (!command.isInOneSlot(database)) {
+                    count(now, database, command.keys());
+                }
+            } else if (reply.field(Option.CROSS_SLOT.wireName()) != null) {
+                count(now, database, request.action().keys());
             }
         }
     }

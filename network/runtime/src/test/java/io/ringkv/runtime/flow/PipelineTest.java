@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.RedisCommands;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
 import io.ringkv.redis.wire.RespException;
 
 import org.junit.jupiter.api.Test;
@@ -57,9 +60,10 @@ class PipelineTest {
         List<byte[]> words = Stream.of("MSET", "a", "1", "b", "2", "c", "3")
                 .map(word -> word.getBytes(UTF_8))
                 .toList();
-        Request mset = Request.call(RedisCommands.TABLE.parse(words)).toBuilder()
-                .option(Option.PER_PRIMARY)
-                .build();
+        DataRequest mset = new DataRequest(
+                new CommandAction(RedisCommands.TABLE.parse(words), false),
+                Route.DEFAULT.with(Route.Scope.PER_PRIMARY),
+                Origin.DEFAULT);
         Pipeline pipeline = withRepliesOf(100);
         pipeline.complete(pipeline.arrived(mset), Reply.ok());
 

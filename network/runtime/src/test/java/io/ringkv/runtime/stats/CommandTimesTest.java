@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.model.access.Login;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
@@ -32,7 +33,7 @@ class CommandTimesTest {
     private void send(String lines) {
         client.observeWith(times);
         ByteBuf in = Unpooled.copiedBuffer(lines, StandardCharsets.US_ASCII);
-        while (codec.next(in) instanceof Request request) {
+        while (codec.next(in) instanceof AnyRequest request) {
             times.started(requests++, request);
         }
     }

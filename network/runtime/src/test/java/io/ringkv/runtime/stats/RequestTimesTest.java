@@ -10,6 +10,12 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Version;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.VerbAction;
+import io.ringkv.redis.request.VerbOptions;
 
 import org.junit.jupiter.api.Test;
 
@@ -54,16 +60,21 @@ class RequestTimesTest {
 
     @Test
     void aRequestOfAFrameIsBuiltOnlyIfItIsSlow() {
+        // A GET has no such option, so this one cannot be converted.
+        DataRequest fast = typedGet(
+                "fast", VerbAction.watch(new byte[1], new Version(1, 1)).options());
+        times.recordForwarded(LONG_AGO + 1, LONG_AGO, fast, Reply.ok());
         times.recordForwarded(
-                LONG_AGO + 1,
-                LONG_AGO,
-                () -> {
-                    throw new AssertionError("built a fast request");
-                },
-                Reply.ok());
-        times.recordForwarded(System.nanoTime(), LONG_AGO, () -> get("slow"), Reply.ok());
-
+                System.nanoTime(), LONG_AGO, typedGet("slow", VerbOptions.NONE), Reply.ok());
         assertThat(keys()).containsExactly("slow");
+        assertThat(newest(1).items().get(0).field("forwarded")).isEqualTo("1");
+    }
+
+    private static DataRequest typedGet(String key, VerbOptions options) {
+        return new DataRequest(
+                new VerbAction(Verb.GET, get(key).key(), VerbAction.NO_OPERAND, options),
+                Route.DEFAULT,
+                Origin.DEFAULT);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.ringkv.redis.command;
 
 import io.ringkv.model.access.AclCommand;
 import io.ringkv.model.access.Databases;
+import io.ringkv.protocol.DefaultTimeout;
 import io.ringkv.redis.call.KeyPositions;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -23,6 +24,7 @@ public final class Command {
     private final List<KeySpec> keySpecs;
     private final AclCommand acl;
     private final String event;
+    private final boolean copiesValues;
     private final List<Command> subcommands;
 
     Command(Declaration declared, CommandGroup group, @Nullable Command parent) {
@@ -39,6 +41,7 @@ public final class Command {
         this.acl = new AclCommand(name, categories(), has(Flag.UNRESTRICTED));
 
         this.event = declared.event == null ? name.replace('|', '-') : declared.event;
+        this.copiesValues = DefaultTimeout.copiesValues(name);
         List<Declaration> children = new ArrayList<>(declared.subcommands);
         if (!children.isEmpty()) {
             children.add(help());
@@ -199,6 +202,11 @@ public final class Command {
 
     boolean usesOtherSlots(Args args, int database) {
         return declared.usesOtherSlots != null && declared.usesOtherSlots.test(args, database);
+    }
+
+    /** See {@link DefaultTimeout#copiesValues(String)}. */
+    public boolean copiesValues() {
+        return copiesValues;
     }
 
     public boolean readsPatterns() {

@@ -33,6 +33,8 @@ public enum Flag {
     PUSH,
     /** The command does not count as a use of its keys, for eviction. */
     NO_TOUCH,
+    /** The command joins no run, because it would see the accesses of one that is split afterwards. */
+    NO_RUN,
     /** The arguments may contain a password. */
     SECRET;
 

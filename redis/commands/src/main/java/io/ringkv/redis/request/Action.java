@@ -55,6 +55,11 @@ public sealed interface Action
         return List.of(this);
     }
 
+    /** Whether the action may write a value as large as its sources, however short it is. */
+    default boolean copiesValues() {
+        return verb().hasDestination();
+    }
+
     default boolean hasScript() {
         return false;
     }

@@ -82,6 +82,11 @@ public record BatchAction(List<Action> parts, Mode mode) implements Action {
     }
 
     @Override
+    public boolean copiesValues() {
+        return anyPart(Action::copiesValues);
+    }
+
+    @Override
     public boolean hasScript() {
         return anyPart(Action::hasScript);
     }

@@ -57,6 +57,11 @@ public record CommandAction(
         return args.writes();
     }
 
+    @Override
+    public boolean copiesValues() {
+        return args.command().copiesValues();
+    }
+
     /** As a transaction, such an {@code MGET}, {@code MSET} or {@code DEL} would lock most slots for much longer than its turn takes. */
     @Override
     public boolean isLargeForGroup() {

@@ -1,23 +1,35 @@
 package io.ringkv.redis.request;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.protocol.KeyRequest;
+import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.record.RequestId;
+import io.ringkv.redis.command.Args;
 
 import org.jspecify.annotations.Nullable;
 
-/** A request that reads or writes keys. It is parsed once, on its client's node, and reaches its primary in this form. */
-public record DataRequest(Action action, Route route, Origin origin) {
+/**
+ * A request that reads or writes keys. Its client's connection builds it, and it reaches its primary in this form.
+ *
+ * @param tag that of the reply on the client's connection; it is not forwarded
+ */
+public record DataRequest(
+        Action action, Route route, Origin origin, @Nullable String tag) implements KeyRequest {
+    public DataRequest(Action action, Route route, Origin origin) {
+        this(action, route, origin, null);
+    }
+
     public DataRequest with(Action other) {
-        return new DataRequest(other, route, origin);
+        return new DataRequest(other, route, origin, tag);
     }
 
     public DataRequest with(Route.Scope scope) {
-        return new DataRequest(action, route.with(scope), origin);
+        return new DataRequest(action, route.with(scope), origin, tag);
     }
 
     public DataRequest with(Origin other) {
-        return new DataRequest(action, route, other);
+        return new DataRequest(action, route, other, tag);
     }
 
     public DataRequest with(Deduplication deduplication) {
@@ -25,7 +37,9 @@ public record DataRequest(Action action, Route route, Origin origin) {
     }
 
     public DataRequest withOrder(boolean isOrdered) {
-        return new DataRequest(action, route.withOrder(isOrdered), origin);
+        return isOrdered == isOrdered()
+                ? this
+                : new DataRequest(action, route.withOrder(isOrdered), origin, tag);
     }
 
     /** See {@link Route#isOrdered}. */
@@ -67,6 +81,11 @@ public record DataRequest(Action action, Route route, Origin origin) {
         return action instanceof CommandAction command && command.cursor() != null;
     }
 
+    /** Whether this is a command that waits for data. */
+    public boolean blocks() {
+        return action instanceof CommandAction command && command.args().blocks();
+    }
+
     public boolean isOfWaiter() {
         return origin.waiter() != null;
     }
@@ -88,7 +107,7 @@ public record DataRequest(Action action, Route route, Origin origin) {
         return deduplication != null && deduplication.isOfNode();
     }
 
-    /** Whether this is a single command, {@code GET} or {@code PUT}, as a Redis client with default settings sends it. */
+    /** Whether this is a single command, {@code GET} or {@code PUT}, with default settings. */
     public boolean isPlain() {
         if (route.level() != Level.QUORUM || isCrossSlot() || !origin.isDefault()) {
             return false;
@@ -97,5 +116,50 @@ public record DataRequest(Action action, Route route, Origin origin) {
                 ? (verb.verb() == Verb.GET || verb.verb() == Verb.PUT)
                         && verb.options().isEmpty()
                 : action instanceof CommandAction command && command.cursor() == null;
+    }
+
+    @Override
+    public @Nullable String trace() {
+        return origin.trace();
+    }
+
+    @Override
+    public Verb verb() {
+        return action.verb();
+    }
+
+    @Override
+    public @Nullable Args invocation() {
+        return action instanceof CommandAction command ? command.args() : null;
+    }
+
+    @Override
+    public boolean writes() {
+        return action.writes();
+    }
+
+    @Override
+    public boolean changes() {
+        return action.changes();
+    }
+
+    @Override
+    public int keyCount() {
+        return action.keyCount();
+    }
+
+    @Override
+    public int commandCount() {
+        return action instanceof RunAction run ? run.commands().size() : 1;
+    }
+
+    @Override
+    public long valueBytes() {
+        return action.bytes();
+    }
+
+    @Override
+    public Request toText() {
+        return TextRequests.of(this);
     }
 }

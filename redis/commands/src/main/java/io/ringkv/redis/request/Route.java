@@ -1,5 +1,10 @@
 package io.ringkv.redis.request;
 
+import io.ringkv.hashing.Slots;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * Where and how a request is executed. The last three fields count only on the client's node; a primary uses the header of the forwarded request instead.
  *
@@ -36,6 +41,11 @@ public record Route(
     }
 
     public static final long NO_EPOCH = Long.MAX_VALUE;
+    /** By database. Most requests share these. */
+    private static final List<Route> PLAIN = IntStream.range(0, Slots.DATABASES)
+            .mapToObj(database -> new Route(database, Level.QUORUM, Scope.SLOT, false))
+            .toList();
+
     public static final Route DEFAULT = in(0);
 
     public Route(int database, Level level, Scope scope, boolean reportsLastCommit) {
@@ -43,7 +53,7 @@ public record Route(
     }
 
     public static Route in(int database) {
-        return new Route(database, Level.QUORUM, Scope.SLOT, false);
+        return PLAIN.get(database);
     }
 
     public Route with(Scope other) {

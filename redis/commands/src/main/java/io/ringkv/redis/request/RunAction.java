@@ -1,8 +1,9 @@
 package io.ringkv.redis.request;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.protocol.DefaultTimeout;
-import io.ringkv.protocol.Run;
+import io.ringkv.protocol.ErrorClass;
+import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
 
@@ -11,10 +12,22 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A {@link Run} of at least two commands. Only a primary of its whole database executes it, wholly or not at all.
- * Otherwise its client's node splits it.
+ * At least two consecutive Redis commands of one connection, on keys of one database. They take effect in order. Only a primary of
+ * the whole database executes a run, wholly or not at all. Otherwise its client's node splits it.
+ *
+ * <p>If all commands have succeeded at once, the block of the reply is their output in RESP. If the run was split, the reply has an
+ * item for each command. An error applies to all of them.
  */
 public final class RunAction implements Action {
+    /** The data of more keys would not stay in the CPU cache between its prefetch and its use. */
+    public static final int KEYS_MAX = 64;
+
+    /** A run with a longer output is split. */
+    public static final int REPLY_BYTES_MAX = 256 << 10;
+
+    private static final Reply NOT_READ = Reply.error(
+            ErrorCode.UNAVAILABLE, "the key's primary is changing; nothing was applied. Try again");
+
     private static final List<Route> ROUTES = IntStream.range(0, Slots.DATABASES)
             .mapToObj(database -> Route.in(database).withOrder(true))
             .toList();
@@ -52,18 +65,8 @@ public final class RunAction implements Action {
         writeCount = writes;
     }
 
-    public static DataRequest requestOf(Run run) {
-        if (run.size() == 1) {
-            return requestOf((Args) run.command(0), run.database(), run.resp3());
-        }
-        List<Args> commands = new ArrayList<>(run.size());
-        for (int i = 0; i < run.size(); i++) {
-            commands.add((Args) run.command(i));
-        }
-        return new DataRequest(
-                new RunAction(commands, run.database(), run.resp3()),
-                ROUTES.get(run.database()),
-                Origin.DEFAULT);
+    public DataRequest toRequest() {
+        return new DataRequest(this, ROUTES.get(database), Origin.DEFAULT);
     }
 
     /** Returns the request that sends one command alone. */
@@ -71,15 +74,32 @@ public final class RunAction implements Action {
         return requestOf(commands.get(index), database, resp3);
     }
 
-    private static DataRequest requestOf(Args command, int database, boolean resp3) {
+    /** Returns the ordered request for a command that has no other to form a run with. */
+    public static DataRequest requestOf(Args command, int database, boolean resp3) {
+        Action action = new CommandAction(command, resp3);
         Route route = command.isInOneSlot(database) && !command.usesOtherSlots(database)
                 ? ROUTES.get(database)
                 : ROUTES.get(database).with(Route.Scope.CROSS_SLOT);
-        long factor = DefaultTimeout.factorFor(command);
         return new DataRequest(
-                new CommandAction(command, resp3),
-                factor == 1 ? route : route.with(new Timeout(-1, factor)),
+                action,
+                action.copiesValues() ? route.with(Timeout.defaultFor(action)) : route,
                 Origin.DEFAULT);
+    }
+
+    /** Returns the reply to one command of a run that was split. */
+    public static Reply replyIn(Reply split, int index) {
+        return new Reply(null, List.of(), split.items().get(index).line());
+    }
+
+    /** Returns the part of the run's reply that concerns one command. An output of all commands is returned whole. */
+    public Reply replyTo(int index, Reply reply) {
+        if (!reply.items().isEmpty()) {
+            return replyIn(reply, index);
+        }
+        // A read never ends UNKNOWN (rule Q2).
+        return reply.errorClass() == ErrorClass.UNKNOWN && !commands.get(index).writes()
+                ? NOT_READ
+                : reply;
     }
 
     public List<Args> commands() {

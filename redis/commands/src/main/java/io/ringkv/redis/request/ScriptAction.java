@@ -1,11 +1,13 @@
 package io.ringkv.redis.request;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptSource;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -28,6 +30,10 @@ public record ScriptAction(
         return new ScriptAction(key, other, options, permissions, null);
     }
 
+    public ScriptAction withKey(byte[] other) {
+        return new ScriptAction(other, call, options, permissions, pinnedDigest);
+    }
+
     public ScriptAction asReadOnly() {
         return new ScriptAction(key, call, options.asReadOnly(), permissions, pinnedDigest);
     }
@@ -35,6 +41,16 @@ public record ScriptAction(
     /** Returns this call with the digest in place of its source. */
     public ScriptAction pinned(String digest) {
         return new ScriptAction(key, call.with(OMITTED), options, permissions, digest);
+    }
+
+    /** Whether all declared keys are in the slot of {@link #key}. The verb {@code EVAL} may name any key for that. */
+    public boolean isRoutedByItsKeys() {
+        for (byte[] declared : call.keys()) {
+            if (!Arrays.equals(declared, key) && Slots.of(declared) != Slots.of(key)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.ringkv.redis.request;
 
-import io.ringkv.redis.session.ScriptReport;
-
 /**
  * The options of a {@link ScriptAction}.
  *
@@ -13,7 +11,15 @@ public record ScriptOptions(
         boolean readOnly,
         boolean reportsReadKeys,
         boolean checksOom,
-        ScriptReport.Scope report) {
+        Report report) {
+    /** What the reply lists for the client's session. */
+    public enum Report {
+        NONE,
+        REFUSALS,
+        /** Also the commands, for {@code MONITOR}. */
+        ALL
+    }
+
     ScriptOptions asReadOnly() {
         return new ScriptOptions(resp3, true, reportsReadKeys, checksOom, report);
     }

@@ -1,5 +1,7 @@
 package io.ringkv.redis.request;
 
+import io.ringkv.protocol.DefaultTimeout;
+
 /**
  * How long a request may take.
  *
@@ -14,6 +16,13 @@ public record Timeout(long nanos, long factor) {
 
     public static Timeout of(long nanos) {
         return new Timeout(nanos, 1);
+    }
+
+    /** Returns the timeout of an action whose client has set none. */
+    public static Timeout defaultFor(Action action) {
+        long factor = DefaultTimeout.factorFor(
+                action.keyCount(), action.wordCount(), action.bytes(), action.copiesValues());
+        return factor == 1 ? DEFAULT : new Timeout(-1, factor);
     }
 
     public boolean isExplicit() {

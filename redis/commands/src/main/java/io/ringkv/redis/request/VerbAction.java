@@ -1,11 +1,14 @@
 package io.ringkv.redis.request;
 
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Version;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
 /**
- * A verb of the text protocol. A Redis {@code GET} or {@code SET} without options becomes one too.
+ * A verb of the text protocol.
  *
  * @param operand the value of {@code PUT} and {@code APPEND}, or the destination of {@code COPY} and {@code RENAME}; otherwise empty
  */
@@ -15,6 +18,11 @@ public record VerbAction(Verb verb, byte[] key, byte[] operand, VerbOptions opti
 
     public static VerbAction exists(byte[] key) {
         return new VerbAction(Verb.EXISTS, key, NO_OPERAND, VerbOptions.NONE);
+    }
+
+    /** See {@link VerbOptions#since()}. */
+    public static VerbAction watch(byte[] key, @Nullable Version since) {
+        return new VerbAction(Verb.WATCH, key, NO_OPERAND, VerbOptions.ofWatch(since));
     }
 
     /** Returns the key that the verb's condition and the version in its reply refer to. */

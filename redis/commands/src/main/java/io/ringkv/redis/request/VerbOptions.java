@@ -26,8 +26,12 @@ public record VerbOptions(
         @Nullable String expiryConditions,
         @Nullable Version since) {
     public static final long ABSENT = -1;
-    public static final VerbOptions NONE = new VerbOptions(
-            Condition.ALWAYS, false, false, ABSENT, ABSENT, ABSENT, null, null, null);
+    public static final VerbOptions NONE = ofWatch(null);
+
+    static VerbOptions ofWatch(@Nullable Version since) {
+        return new VerbOptions(
+                Condition.ALWAYS, false, false, ABSENT, ABSENT, ABSENT, null, null, since);
+    }
 
     public boolean hasTtl() {
         return ttlMs != ABSENT;

@@ -11,7 +11,6 @@ import static io.ringkv.redis.session.SessionHandler.session;
 
 import io.ringkv.model.actor.BusyScript;
 import io.ringkv.protocol.ErrorCode;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Command;
@@ -90,14 +89,9 @@ public final class ScriptCommands {
         }
         List<byte[]> keys = call.args().keys();
         List<byte[]> arguments = call.args().words().subList(3 + keys.size(), call.count());
-        Request.Builder request = Request.builder(Verb.EVAL)
-                .argument(keys.isEmpty() ? NO_KEY : keys.get(0))
-                .option(Option.RESP, call.client().resp3() ? 3 : 2)
-                .parsedValue(new ScriptCall(
-                        bySha1, new ScriptSource(script), keys, arguments, function));
         call.sendScript(
-                (call.args().writes() ? request : request.option(Option.READ_ONLY)).build(),
-                call.bytes(1));
+                keys.isEmpty() ? NO_KEY : keys.get(0),
+                new ScriptCall(bySha1, new ScriptSource(script), keys, arguments, function));
     }
 
     private static void load(Call call) {

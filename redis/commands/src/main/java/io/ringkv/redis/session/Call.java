@@ -1,6 +1,7 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.model.access.Login;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -8,6 +9,15 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandTable;
+import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Permissions;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.ScriptAction;
+import io.ringkv.redis.request.ScriptOptions;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -17,6 +27,9 @@ import java.util.function.Consumer;
 
 /** One command of a client as a {@link SessionHandler} sees it: the arguments, the connection, and the ways to reply. */
 public final class Call {
+    private static final Request RESP3_OPTIONS =
+            Request.builder(Verb.CALL).option(Option.RESP, 3).build();
+
     private final Args args;
     private final Session session;
 
@@ -90,12 +103,12 @@ public final class Call {
     }
 
     /** Sends several requests. The handler gets their replies in the same order. */
-    public void send(List<Request> requests, ReplyHandler handler) throws RespException {
+    public void send(List<? extends AnyRequest> requests, ReplyHandler handler) {
         session.send(requests, handler);
     }
 
     /** Like {@link #send(List, ReplyHandler)}, for a command whose reply decides how the next one is handled. */
-    public void sendAndPause(List<Request> requests, ReplyHandler handler) throws RespException {
+    public void sendAndPause(List<? extends AnyRequest> requests, ReplyHandler handler) {
         session.sendAndPause(requests, handler);
     }
 
@@ -105,50 +118,57 @@ public final class Call {
     }
 
     /** Sends one more request from the handler of {@link #sendAndPause}, which then gets its reply too. */
-    public void sendNext(Request request) {
+    public void sendNext(AnyRequest request) {
         session.enqueue(request);
     }
 
     /** Returns a transaction whose last item is the reply to this command, which has no keys. */
-    public Request asTransaction() {
-        Request.Builder batch = Request.builder(Verb.BATCH)
-                .option(Option.EACH)
-                .parts(List.of(Exec.ANCHOR, DataCommands.inClientProtocol(args, client().resp3())));
-        return (client().database() == 0 ? batch.option(Option.CROSS_SLOT) : batch).build();
+    public DataRequest asTransaction() {
+        List<Action> parts =
+                List.of(Exec.ANCHOR.action(), new CommandAction(args, client().resp3()));
+        return KeyRouting.requestOf(
+                new BatchAction(parts, BatchAction.Mode.EACH),
+                client().database() == 0 ? Route.Scope.CROSS_SLOT : Route.Scope.SLOT,
+                client());
     }
 
     /**
-     * Sends an {@code EVAL} request, and passes on its reply.
+     * Sends the script or function that this command calls, and passes on its reply.
      *
-     * @param name the script's source or digest, or the name of the function
+     * @param key decides the slot
      */
-    public void sendScript(Request eval, byte[] name) throws RespException {
+    public void sendScript(byte[] key, ScriptCall script) {
         ClientState client = client();
-        Request.Builder request = eval.toBuilder();
         Tracking tracking = client.tracking();
-        if (client.isInServer() && tracking != null && tracking.coversCommand()) {
-            request.option(Option.READ_KEYS);
-        }
-        if (client.isInServer()) {
-            request.option(Option.CHECK_OOM)
-                    .option(Option.REPORT, ScriptReport.scope(client.monitor()));
-        }
-        session.scriptRoutes().send(this, request.build(), name);
+        ScriptOptions options = new ScriptOptions(
+                client.resp3(),
+                !args.writes(),
+                tracking != null && tracking.coversCommand(),
+                true,
+                client.monitor().isActive()
+                        ? ScriptOptions.Report.ALL
+                        : ScriptOptions.Report.REFUSALS);
+        session.scriptRoutes()
+                .send(this, new ScriptAction(key, script, options, Permissions.of(login()), null));
     }
 
     /** Returns the request with which this node, and not a primary, executes the command. */
     public Request toNode() {
-        return DataCommands.inClientProtocol(args, client().resp3());
+        Request call = Request.call(args);
+        return client().resp3() ? call.withOptionsOf(RESP3_OPTIONS) : call;
     }
 
     /** Returns a handler that calls the writer once with the replies to all these requests, unless one is an error. */
-    public ReplyHandler gather(List<Request> requests, BiConsumer<List<Reply>, RespWriter> writer) {
+    public ReplyHandler gather(
+            List<? extends AnyRequest> requests, BiConsumer<List<Reply>, RespWriter> writer) {
         return new GatheredReplies(requests, requests.size(), writer);
     }
 
     /** Like {@link #gather}, but only the first {@code required} replies must not be errors. */
     public ReplyHandler gather(
-            List<Request> requests, int required, BiConsumer<List<Reply>, RespWriter> writer) {
+            List<? extends AnyRequest> requests,
+            int required,
+            BiConsumer<List<Reply>, RespWriter> writer) {
         return new GatheredReplies(requests, required, writer);
     }
 

@@ -1,8 +1,9 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Route;
 import io.ringkv.redis.wire.RespWriter;
 
 /**
@@ -13,11 +14,11 @@ final class ChunkedReply implements ReplyHandler {
     /** No other request of a session has a tag, so this one tells chunks from the replies to later commands. */
     static final String TAG = "chunk";
 
-    private final Request request;
+    private final DataRequest request;
     private final Session session;
     private boolean hasOutput;
 
-    ChunkedReply(Request request, Session session) {
+    ChunkedReply(DataRequest request, Session session) {
         this.request = request;
         this.session = session;
     }
@@ -38,9 +39,18 @@ final class ChunkedReply implements ReplyHandler {
             ReplyHandlers.RAW.accept(reply, out);
         }
         if (cursor != null) {
-            session.fetchChunk(
-                    request.toBuilder().option(Option.CURSOR, cursor).tag(TAG).build());
+            session.fetchChunk(chunkAt(cursor));
         }
         return cursor == null;
+    }
+
+    /** The primary has kept the reply, so a chunk needs neither an order nor other slots. */
+    private DataRequest chunkAt(String cursor) {
+        CommandAction command = (CommandAction) request.action();
+        return new DataRequest(
+                new CommandAction(command.args(), command.resp3(), cursor),
+                request.route().withOrder(false).with(Route.Scope.SLOT),
+                request.origin(),
+                TAG);
     }
 }

@@ -1,24 +1,18 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Route;
 import io.ringkv.redis.wire.RespException;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Objects;
 
 /** Sends a command on keys to the primary of their slot, or to the transaction manager. With {@code relaxed}, some commands are split by its node instead. */
 final class DataCommands {
-    private static final Request RESP3_OPTIONS =
-            Request.builder(Verb.CALL).option(Option.RESP, 3).build();
-
     private DataCommands() {}
 
     static void send(Args args, Session session) throws RespException {
@@ -32,45 +26,36 @@ final class DataCommands {
         Declaration.Merge merge = args.command().merge();
         // With strict, no command is split (rule O1).
         boolean staysWhole = merge == null || client.isStrict();
-        if (staysWhole
-                && (!inOneSlot
-                        || !client.clusterMode() && args.usesOtherSlots(client.database()))) {
-            session.send(KeyRouting.acrossSlots(call(args, session), client), ReplyHandlers.RAW);
-            return;
-        }
-        if (!inOneSlot && merge != null && !session.isPreparingExec()) {
-            session.send(split(args, client), ReplyHandlers.RAW);
-            return;
-        }
-        Request verb = merge == null && !session.isPreparingExec()
-                ? asVerb(args.command(), args.words())
-                : null;
-        Request request = verb != null ? verb : call(args, session);
-        if (!args.writes()
-                && merge == null
-                && request.verb() == Verb.CALL
-                && !session.isPreparingExec()) {
-            session.send(request, new ChunkedReply(request, session));
-            return;
-        }
+        boolean crossesSlots = staysWhole
+                && (!inOneSlot || !client.clusterMode() && args.usesOtherSlots(client.database()));
+        DataRequest request = staysWhole || inOneSlot || session.isPreparingExec()
+                ? whole(args, crossesSlots, session)
+                : split(args, client);
         session.send(
                 request,
-                switch (request.verb()) {
-                    case GET -> ReplyHandlers.VALUE;
-                    case PUT -> ReplyHandlers.OK;
-                    default -> ReplyHandlers.RAW;
-                });
+                session.isPreparingExec() ? ReplyHandlers.RAW : handlerOf(request, session));
     }
 
-    /** Returns the handler for a command of a run that has got a reply of its own. */
-    static ReplyHandler handlerOf(Args args, boolean resp3, Session session) {
-        return args.writes()
+    /** Returns the handler for a command that has a reply of its own. The replies that may be merged never come in chunks. */
+    static ReplyHandler handlerOf(DataRequest request, Session session) {
+        CommandAction command = (CommandAction) request.action();
+        return command.writes() || command.args().command().merge() != null
                 ? ReplyHandlers.RAW
-                : new ChunkedReply(inClientProtocol(args, resp3), session);
+                : new ChunkedReply(request, session);
+    }
+
+    private static DataRequest whole(Args args, boolean crossesSlots, Session session)
+            throws RespException {
+        ClientState client = session.client();
+        args.requireWithinOperationLimits(session.limits());
+        return KeyRouting.requestOf(
+                new CommandAction(args, client.resp3()),
+                KeyRouting.scope(crossesSlots, client),
+                client);
     }
 
     /** A small write is passed on at once, so the later commands of its pipeline need not wait for it. */
-    private static Request split(Args args, ClientState client) throws RespException {
+    private static DataRequest split(Args args, ClientState client) throws RespException {
         if (client.clusterMode()) {
             throw new RespException(KeyRouting.CROSS_SLOT);
         }
@@ -81,12 +66,10 @@ final class DataCommands {
                 && !client.noTouch()
                 && !client.usesText()
                 && !client.isServerBusy();
-        Request call = inClientProtocol(args, client.resp3());
-        return client.isInServer()
-                ? call.toBuilder()
-                        .option(isAtOnce ? Option.PER_PRIMARY : Option.SPLIT)
-                        .build()
-                : call;
+        return KeyRouting.requestOf(
+                new CommandAction(args, client.resp3()),
+                isAtOnce ? Route.Scope.PER_PRIMARY : Route.Scope.SPLIT,
+                client);
     }
 
     /** The node tries the keys of several slots one by one, but a move between two is a transaction. */
@@ -98,40 +81,16 @@ final class DataCommands {
                         .waitedKeys(args)
                         .size()
                 == args.keys().size();
-        Request request = call(args, session);
-        if (!inOneSlot && (client.clusterMode() || !waitsForAllKeys)) {
-            request = KeyRouting.acrossSlots(request, client);
-        }
+        DataRequest request =
+                whole(args, !inOneSlot && (client.clusterMode() || !waitsForAllKeys), session);
         Tracking tracking = client.tracking();
-        if (tracking != null && client.isInServer() && tracking.covers(args)) {
-            request = request.toBuilder().option(Option.READ_KEYS).build();
+        if (tracking != null && tracking.covers(args)) {
+            request = request.with(request.origin().withTracking());
         }
+
         session.sendAndPause(
                 List.of(request),
                 ReplyHandlers.andThen(ReplyHandlers.RAW, () -> client.blocked(false)));
         client.blocked(true);
-    }
-
-    /**
-     * Reading or writing one string without options takes the short path: the verbs {@code GET} and {@code PUT}, which
-     * need no executor. Returns null for anything else.
-     */
-    private static @Nullable Request asVerb(Command command, List<byte[]> words) {
-        return switch (command.name()) {
-            case "get" -> words.size() == 2 ? Request.of(Verb.GET, words.get(1), null) : null;
-            case "set" ->
-                words.size() == 3 ? Request.of(Verb.PUT, words.get(1), words.get(2)) : null;
-            default -> null;
-        };
-    }
-
-    private static Request call(Args args, Session session) throws RespException {
-        args.requireWithinOperationLimits(session.limits());
-        return inClientProtocol(args, session.client().resp3());
-    }
-
-    static Request inClientProtocol(Args args, boolean resp3) {
-        Request call = Request.call(args);
-        return resp3 ? call.withOptionsOf(RESP3_OPTIONS) : call;
     }
 }

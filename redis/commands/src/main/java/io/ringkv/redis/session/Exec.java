@@ -2,6 +2,7 @@ package io.ringkv.redis.session;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.message.KeyEvents;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -12,7 +13,14 @@ import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.value.WholeNumber;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
-import io.ringkv.redis.command.ScriptCall;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.ScriptAction;
+import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
 
@@ -42,18 +50,18 @@ final class Exec implements ReplyHandler {
      * @param keyless the form in which a command without keys can join the batch
      */
     record Part(
-            List<Request> requests,
+            List<? extends AnyRequest> requests,
             ReplyHandler handler,
             int database,
-            @Nullable Request keyless) {
-        Part(List<Request> requests, ReplyHandler handler) {
+            @Nullable DataRequest keyless) {
+        Part(List<? extends AnyRequest> requests, ReplyHandler handler) {
             this(requests, handler, 0, null);
         }
     }
 
     /** One request of a part. */
     private static final class Step {
-        final Request request;
+        final AnyRequest request;
         final int database;
 
         @Nullable
@@ -65,14 +73,15 @@ final class Exec implements ReplyHandler {
         /** The position of its command in the transaction. */
         int part;
 
-        Step(Request request, int database) {
+        Step(AnyRequest request, int database) {
             this.request = request;
             this.database = database;
         }
     }
 
     /** A batch is routed by its first key, so one without keys begins with this. */
-    static final Request ANCHOR = Request.of(Verb.EXISTS, new byte[0], null);
+    static final DataRequest ANCHOR =
+            new DataRequest(VerbAction.exists(new byte[0]), Route.DEFAULT, Origin.DEFAULT);
 
     private static final int HEADER_BYTES = 16;
 
@@ -102,12 +111,12 @@ final class Exec implements ReplyHandler {
     private long replyBytes;
 
     /** @param watches the requests that check the watched keys */
-    Exec(Session session, List<Args> commands, List<Request> watches, int watchedDatabase) {
+    Exec(Session session, List<Args> commands, List<DataRequest> watches) {
         this.session = session;
         this.client = session.client();
         this.replyBytesMax = session.limits().commandBytesMax();
         this.watches =
-                watches.stream().map(watch -> new Step(watch, watchedDatabase)).toList();
+                watches.stream().map(watch -> new Step(watch, watch.database())).toList();
         int firstDatabase = client.database();
         this.parts = commands.stream().map(session::prepareForExec).toList();
         this.lastDatabase = client.database() == firstDatabase ? -1 : client.database();
@@ -117,7 +126,8 @@ final class Exec implements ReplyHandler {
                 ? null
                 : parts.stream()
                         .filter(part -> part.requests().stream()
-                                .anyMatch(request -> request.has(Option.ATOMIC)))
+                                .anyMatch(request ->
+                                        request instanceof Request scan && scan.has(Option.ATOMIC)))
                         .findFirst()
                         .map(listing -> new Step(ANCHOR, listing.database()))
                         .orElse(null);
@@ -129,15 +139,15 @@ final class Exec implements ReplyHandler {
     }
 
     private List<Step> stepsOf(Part part) {
-        Request keyless = hasKeylessParts ? part.keyless() : null;
+        DataRequest keyless = hasKeylessParts ? part.keyless() : null;
         List<Step> all = new ArrayList<>(1);
-        (keyless == null ? part.requests() : List.of(keyless))
-                .forEach(request -> all.add(new Step(request, part.database())));
+        List<? extends AnyRequest> requests = keyless == null ? part.requests() : List.of(keyless);
+        requests.forEach(request -> all.add(new Step(request, part.database())));
         return all;
     }
 
-    private static boolean isOnKeys(Request request) {
-        return request.verb().isData() && request.hasKey();
+    private static boolean isOnKeys(AnyRequest request) {
+        return request instanceof DataRequest;
     }
 
     /** Decides when each request is sent. */
@@ -152,13 +162,13 @@ final class Exec implements ReplyHandler {
         for (int i = 0; i < parts.size(); i++) {
             for (Step step : steps.get(i)) {
                 step.part = i;
-                if (hasKeylessParts && parts.get(i).keyless() != null || isOnKeys(step.request)) {
-                    inBatch.add(step);
-                } else {
-                    boolean isFirst = setsNotifications(step.request)
+                if (step.request instanceof Request request) {
+                    boolean isFirst = setsNotifications(request)
                             ? i < lastPartWith(Exec::writesKeys) && mayChangeSettingFirst()
-                            : i < lastScript && goesFirst(step.request, i < firstScript);
+                            : i < lastScript && goesFirst(request, i < firstScript);
                     (isFirst ? beforeBatch : afterBatch).add(step);
+                } else {
+                    inBatch.add(step);
                 }
             }
         }
@@ -194,7 +204,7 @@ final class Exec implements ReplyHandler {
     }
 
     /** Returns the position of the last part with a request of this kind; -1 if there is none. */
-    private int lastPartWith(Predicate<Request> kind) {
+    private int lastPartWith(Predicate<AnyRequest> kind) {
         int last = parts.size() - 1;
         while (last >= 0 && parts.get(last).requests().stream().noneMatch(kind)) {
             last--;
@@ -202,12 +212,14 @@ final class Exec implements ReplyHandler {
         return last;
     }
 
-    private static boolean writesKeys(Request request) {
+    private static boolean writesKeys(AnyRequest request) {
         return isOnKeys(request) && request.writes();
     }
 
-    private static boolean callsFunction(Request request) {
-        return request.verb() == Verb.EVAL && ScriptCall.of(request).function() != null;
+    private static boolean callsFunction(AnyRequest request) {
+        return request instanceof DataRequest onKeys
+                && onKeys.action() instanceof ScriptAction script
+                && script.call().function() != null;
     }
 
     private void requireOrder() throws RespException {
@@ -217,7 +229,7 @@ final class Exec implements ReplyHandler {
         int lastCall = lastPartWith(Exec::callsFunction);
         int lastWrite = lastPartWith(Exec::writesKeys);
         for (Step step : afterBatch) {
-            Request request = step.request;
+            Request request = (Request) step.request;
             if (step.part < lastCall && request.verb() == Verb.LIBRARIES && request.changes()) {
                 throw new RespException(
                         "EXECABORT Transaction discarded: its FCALL would not see its change of a library."
@@ -237,46 +249,45 @@ final class Exec implements ReplyHandler {
     }
 
     /** Returns the requests to send now; none if no command needs one. */
-    List<Request> firstRequests() throws RespException {
+    List<AnyRequest> firstRequests() throws RespException {
         requireOrder();
-        List<Request> first = requestsOf(beforeBatch);
+        List<AnyRequest> first = requestsOf(beforeBatch);
         if (!batchPending) {
             applySelect();
             first.addAll(requestsOf(afterBatch));
             return first;
         }
         int database = inBatch.get(0).database;
-        List<Request> batch = batchFrom(database);
+        List<Action> batch = batchFrom(database);
         byte[] key = batch.stream()
-                .filter(request -> request.hasKey() && !isKeylessScript(request))
+                .filter(part -> part.keyCount() > 0 && !isKeylessScript(part))
                 .findFirst()
-                .or(() -> batch.stream().filter(Request::hasKey).findFirst())
+                .or(() -> batch.stream().filter(Exec::isKeylessScript).findFirst())
                 .orElseThrow()
                 .key();
-        batch.replaceAll(request -> isKeylessScript(request) ? routedBy(key, request) : request);
+        // A script without keys moves into the slot of the rest of its transaction.
+        batch.replaceAll(part -> isKeylessScript(part) ? ((ScriptAction) part).withKey(key) : part);
         int slot = Slots.of(database, key);
         boolean crossesSlots = batch.size() > inBatch.size()
+                || inBatch.stream().anyMatch(step -> ((DataRequest) step.request).isCrossSlot())
                 || batch.stream()
-                        .anyMatch(request -> request.has(Option.CROSS_SLOT)
-                                || !request.isIn(slot)
-                                || database == 0 && usesAllSlots(request));
-        if (requestsOf(afterBatch).stream()
-                .anyMatch(request -> request.verb() == Verb.DELETE_ALL)) {
+                        .anyMatch(part -> !part.isIn(slot) || database == 0 && usesAllSlots(part));
+        if (isDeferred(Verb.DELETE_ALL)) {
             throw new RespException(
                     "EXECABORT Transaction discarded: FLUSHDB and FLUSHALL beside commands on keys need"
                             + " the main port");
         }
-        Request atomic = in(
+        first.add(KeyRouting.requestOf(
+                new BatchAction(batch, BatchAction.Mode.EACH),
                 database,
-                Request.builder(Verb.BATCH).option(Option.EACH).parts(batch).build());
-        first.add(crossesSlots ? KeyRouting.acrossSlots(atomic, client) : atomic);
-
+                KeyRouting.scope(crossesSlots, client),
+                client));
         return first;
     }
 
-    /** Returns the requests of the batch, with a SELECT wherever the database changes. */
-    private List<Request> batchFrom(int firstDatabase) throws RespException {
-        List<Request> batch = new ArrayList<>(inBatch.size());
+    /** Returns the parts of the batch, with a SELECT wherever the database changes. */
+    private List<Action> batchFrom(int firstDatabase) throws RespException {
+        List<Action> batch = new ArrayList<>(inBatch.size());
         int database = firstDatabase;
         for (Step step : inBatch) {
             if (step.database != database) {
@@ -285,16 +296,18 @@ final class Exec implements ReplyHandler {
                         .parse(List.of(
                                 "select".getBytes(StandardCharsets.US_ASCII),
                                 WholeNumber.text(database)));
-                batch.add(Request.call(select));
+                batch.add(new CommandAction(select, false));
             }
             step.index = batch.size();
-            batch.add(step.request);
+            batch.add(((DataRequest) step.request).action());
         }
         return batch;
     }
 
-    private static boolean usesAllSlots(Request request) {
-        return !request.hasKey() && !Args.of(request).command().has(Flag.PUBSUB);
+    private static boolean usesAllSlots(Action part) {
+        return part instanceof CommandAction command
+                && command.keyCount() == 0
+                && !command.args().command().has(Flag.PUBSUB);
     }
 
     /** The session adds the client's own database. */
@@ -306,22 +319,13 @@ final class Exec implements ReplyHandler {
                 : request.toBuilder().option(Option.DB, database).build();
     }
 
-    private static boolean isKeylessScript(Request request) {
-        return request.verb() == Verb.EVAL && ScriptCall.of(request).keys().isEmpty();
+    private static boolean isKeylessScript(Action part) {
+        return part instanceof ScriptAction script && script.call().keys().isEmpty();
     }
 
-    /** Moves a script without keys into the slot of the rest of its transaction. */
-    private static Request routedBy(byte[] key, Request script) {
-        return Request.builder(Verb.EVAL)
-                .argument(key)
-                .parsedValue(ScriptCall.of(script))
-                .build()
-                .withOptionsOf(script);
-    }
-
-    private List<Request> requestsOf(Collection<Step> some) {
+    private List<AnyRequest> requestsOf(Collection<Step> some) {
         return some.stream()
-                .map(step -> in(step.database, step.request))
+                .map(step -> in(step.database, (Request) step.request))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

@@ -1,8 +1,8 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.wire.RespValue;
 import io.ringkv.redis.wire.RespWriter;
@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
  */
 final class GatheredReplies implements ReplyHandler {
 
-    private final List<Request> requests;
+    private final List<? extends AnyRequest> requests;
     private final int required;
     private final BiConsumer<List<Reply>, RespWriter> writer;
     private final List<Reply> replies = new ArrayList<>();
@@ -29,7 +29,9 @@ final class GatheredReplies implements ReplyHandler {
 
     /** @param required the number of leading requests whose errors fail the command */
     GatheredReplies(
-            List<Request> requests, int required, BiConsumer<List<Reply>, RespWriter> writer) {
+            List<? extends AnyRequest> requests,
+            int required,
+            BiConsumer<List<Reply>, RespWriter> writer) {
 
         this.requests = requests;
         this.required = required;
@@ -38,7 +40,7 @@ final class GatheredReplies implements ReplyHandler {
 
     @Override
     public boolean accept(Reply reply, RespWriter out) {
-        Request request = requests.get(received);
+        AnyRequest request = requests.get(received);
         String failure = reply.isError()
                 ? ReplyHandlers.error(reply)
                 : request.verb() == Verb.CALL ? RespValue.errorIn(reply.block()) : null;

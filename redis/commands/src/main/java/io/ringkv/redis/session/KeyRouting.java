@@ -1,81 +1,72 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Level;
+import io.ringkv.redis.request.Origin;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.Timeout;
 import io.ringkv.redis.wire.RespException;
 
-import java.util.List;
-
-/** Adds the options that a connection's mode implies to its data requests: cluster mode, {@code READONLY} and {@code NO-TOUCH}. */
+/** Gives a connection's requests on keys the route that its mode implies: its database, cluster mode, {@code READONLY} and {@code NO-TOUCH}. */
 final class KeyRouting {
     static final String CROSS_SLOT = "CROSSSLOT Keys in request don't hash to the same slot";
 
-    /** With {@code --forwarded}, a node that is not the primary redirects the request instead of forwarding it. */
-    private static final Request CLUSTER_MODE_OPTIONS =
-            Request.builder(Verb.GET).argument("any").option(Option.FORWARDED).build();
-
-    private static final Request CROSS_SLOT_OPTIONS =
-            Request.builder(Verb.CALL).option(Option.CROSS_SLOT).build();
+    private static final Origin UNTOUCHED = new Origin(null, null, null, 0, false);
 
     private KeyRouting() {}
 
-    /** Returns the request marked as a cross-slot transaction. Cluster clients expect an error instead. */
-    static Request acrossSlots(Request request, ClientState client) throws RespException {
-        if (client.clusterMode()) {
+    /** Returns the scope of a cross-slot transaction, if one is needed. Cluster clients expect an error instead. */
+    static Route.Scope scope(boolean crossesSlots, ClientState client) throws RespException {
+        if (crossesSlots && client.clusterMode()) {
             throw new RespException(CROSS_SLOT
                     + "; give them a common {tag}, as in {user:1}name and {user:1}mail,"
                     + " or connect to the main port");
         }
-        return request.optionCount() == 0
-                ? request.withOptionsOf(CROSS_SLOT_OPTIONS)
-                : request.toBuilder().option(Option.CROSS_SLOT).build();
+        return crossesSlots ? Route.Scope.CROSS_SLOT : Route.Scope.SLOT;
     }
 
-    /** @throws RespException if a client in cluster mode names keys of several slots */
-    static void checkClusterMode(List<Request> requests, ClientState client) throws RespException {
-        if (client.clusterMode()
-                && requests.stream()
-                                .filter(request -> request.verb().isData() && request.hasKey())
-                                .mapToInt(Request::slot)
-                                .distinct()
-                                .count()
-                        > 1) {
-            throw new RespException(CROSS_SLOT);
-        }
+    static DataRequest requestOf(Action action, Route.Scope scope, ClientState client) {
+        return requestOf(action, client.database(), scope, client);
+    }
+
+    static DataRequest requestOf(
+            Action action, int database, Route.Scope scope, ClientState client) {
+        Level level = readsFromReplica(action, client) ? Level.ONE : Level.QUORUM;
+        Timeout timeout = Timeout.defaultFor(action);
+        boolean isPlain = level == Level.QUORUM
+                && scope == Route.Scope.SLOT
+                && !client.clusterMode()
+                && timeout.factor() == 1;
+        return new DataRequest(
+                action,
+                isPlain
+                        ? Route.in(database)
+                        : new Route(
+                                database,
+                                level,
+                                scope,
+                                false,
+                                false,
+                                client.clusterMode(),
+                                Route.NO_EPOCH,
+                                timeout),
+                client.noTouch() && mayStayUntouched(action) ? UNTOUCHED : Origin.DEFAULT);
     }
 
     /** A replica could return an old value after its invalidation, which would then stay cached. */
-    static boolean readsFromReplicas(ClientState client) {
-        return client.readOnly() && client.tracking() == null;
+    private static boolean readsFromReplica(Action action, ClientState client) {
+        return client.readOnly()
+                && client.tracking() == null
+                && !action.writes()
+                && action.verb() != Verb.WATCH;
     }
 
-    static Request withOptions(Request request, ClientState client) {
-        boolean staysUntouched = client.noTouch()
-                && request.verb().supports(Option.NO_TOUCH)
-                && !(request.invocation() instanceof Args args && args.name().equals("touch"));
-        return routed(
-                staysUntouched ? request.toBuilder().option(Option.NO_TOUCH).build() : request,
-                client);
-    }
-
-    private static Request routed(Request request, ClientState client) {
-        boolean fromReplica =
-                readsFromReplicas(client) && !request.writes() && request.verb() != Verb.WATCH;
-        if (!client.clusterMode() && !fromReplica || !request.verb().isData()) {
-            return request.in(client.database());
-        }
-        if (!fromReplica && request.optionCount() == 0) {
-            return request.withOptionsOf(CLUSTER_MODE_OPTIONS).in(client.database());
-        }
-        Request.Builder routed = request.toBuilder();
-        if (client.clusterMode()) {
-            routed.option(Option.FORWARDED);
-        }
-        if (fromReplica) {
-            routed.option(Option.LEVEL, "one");
-        }
-        return routed.build().in(client.database());
+    private static boolean mayStayUntouched(Action action) {
+        return action instanceof CommandAction command
+                ? !command.args().name().equals("touch")
+                : action.verb() != Verb.WATCH;
     }
 }

@@ -2,8 +2,9 @@ package io.ringkv.redis.session;
 
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Run;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ final class PendingReplies {
 
         /** Set in place of the command. */
         @Nullable
-        Run run;
+        RunAction run;
 
         List<Args> queued = List.of();
         long bytes;
@@ -74,25 +75,24 @@ final class PendingReplies {
         queue.add(added);
     }
 
-    void add(Run run) {
+    void add(RunAction run) {
         Pending added = new Pending(ReplyHandlers.RAW, run.resp3(), false);
         added.run = run;
         queue.add(added);
     }
 
     @Nullable
-    Run oldestRun() {
+    RunAction oldestRun() {
         Pending oldest = queue.peek();
         return oldest == null ? null : oldest.run;
     }
 
     /** Replaces the oldest run with its commands. */
-    void splitOldest(Function<Args, ReplyHandler> handlers) {
-        Run run = Objects.requireNonNull(queue.remove().run);
-        for (int i = run.size() - 1; i >= 0; i--) {
-            Args command = (Args) run.command(i);
-            Pending alone = new Pending(handlers.apply(command), run.resp3(), false);
-            alone.command = command;
+    void splitOldest(Function<DataRequest, ReplyHandler> handlers) {
+        RunAction run = Objects.requireNonNull(queue.remove().run);
+        for (int i = run.commands().size() - 1; i >= 0; i--) {
+            Pending alone = new Pending(handlers.apply(run.requestOf(i)), run.resp3(), false);
+            alone.command = run.commands().get(i);
             queue.addFirst(alone);
         }
     }
@@ -108,8 +108,8 @@ final class PendingReplies {
         if (ended.command != null) {
             client.ended(ended.command, ended.queued, ended.failed);
         }
-        for (int i = 0; ended.run != null && i < ended.run.size(); i++) {
-            client.ended((Args) ended.run.command(i), List.of(), false);
+        for (int i = 0; ended.run != null && i < ended.run.commands().size(); i++) {
+            client.ended(ended.run.commands().get(i), List.of(), false);
         }
     }
 

@@ -1,12 +1,11 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.model.access.Denial;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
+import io.ringkv.redis.request.ScriptOptions;
 import io.ringkv.redis.state.AclLog;
 import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.redis.wire.RespValue;
@@ -24,30 +23,8 @@ import java.util.List;
  * several times, and on any node, so the report travels at the end of the reply that reaches the client's session.
  */
 public final class ScriptReport {
-    /** What a report lists. */
-    public enum Scope {
-        NONE("none"),
-        REFUSALS("refusals"),
-        ALL("all");
-
-        private final String text;
-
-        Scope(String text) {
-            this.text = text;
-        }
-
-        public static Scope of(Request eval) {
-            String text = eval.option(Option.REPORT);
-            return text == null ? NONE : text.equals(ALL.text) ? ALL : REFUSALS;
-        }
-
-        public String text() {
-            return text;
-        }
-    }
-
     /** The field that says where the report starts in the block. */
-    private static final String OFFSET = Option.REPORT.wireName();
+    private static final String OFFSET = "report";
 
     private static final String CALL = "call";
     private static final String REJECTION = "rejection";
@@ -68,14 +45,11 @@ public final class ScriptReport {
         this.hasCalls = hasCalls;
     }
 
-    /** Returns the value of {@link Option#REPORT}. The calls are needed only while a client runs {@code MONITOR}. */
-    static String scope(CommandMonitor monitor) {
-        return (monitor.isActive() ? Scope.ALL : Scope.REFUSALS).text();
-    }
-
     /** Returns an empty report; null if the request asks for none. */
-    public static @Nullable ScriptReport of(Scope scope) {
-        return scope == Scope.NONE ? null : new ScriptReport(scope == Scope.ALL);
+    public static @Nullable ScriptReport of(ScriptOptions.Report scope) {
+        return scope == ScriptOptions.Report.NONE
+                ? null
+                : new ScriptReport(scope == ScriptOptions.Report.ALL);
     }
 
     public void addCall(int database, Args args) {

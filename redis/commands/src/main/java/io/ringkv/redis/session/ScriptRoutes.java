@@ -1,8 +1,9 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
-import io.ringkv.redis.wire.RespException;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.ScriptAction;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -24,18 +25,18 @@ final class ScriptRoutes {
         return client.database() == 0 && !client.clusterMode();
     }
 
-    /** @param name identifies the script */
-    void send(Call call, Request eval, byte[] name) throws RespException {
-        ReplyHandler handler =
-                eval.has(Option.REPORT) ? ScriptReport.handler(call.session()) : ReplyHandlers.RAW;
-        if (!appliesTo(call.client())) {
+    void send(Call call, ScriptAction action) {
+        ClientState client = call.client();
+        ReplyHandler handler = ScriptReport.handler(call.session());
+        DataRequest eval = KeyRouting.requestOf(action, Route.Scope.SLOT, client);
+        if (!appliesTo(client)) {
             call.session().send(eval, handler);
             return;
         }
-        int script = Arrays.hashCode(name);
+        int script = Arrays.hashCode(call.bytes(1));
         Boolean leaves = leavesSlot.get(script);
         if (Boolean.TRUE.equals(leaves) || !call.args().isInOneSlot(0)) {
-            call.session().send(KeyRouting.acrossSlots(eval, call.client()), handler);
+            call.session().send(eval.with(Route.Scope.CROSS_SLOT), handler);
             return;
         }
         if (call.session().isPreparingExec()) {
@@ -43,13 +44,14 @@ final class ScriptRoutes {
             call.session().send(eval, handler);
             return;
         }
+
         ReplyHandler observer = (reply, out) -> {
             if (!reply.isError()) {
                 remember(script, reply.field(Option.CROSS_SLOT.wireName()) != null);
             }
             return handler.accept(reply, out);
         };
-        if (leaves == null && !call.client().isStrict()) {
+        if (leaves == null && !client.isStrict()) {
             call.sendAndPause(List.of(eval), observer);
         } else {
             call.session().send(eval, observer);

@@ -3,13 +3,14 @@ package io.ringkv.redis.session;
 import io.netty.buffer.ByteBuf;
 import io.ringkv.model.access.Login;
 import io.ringkv.model.actor.WallClock;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
@@ -18,6 +19,10 @@ import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.CommandTable;
 import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.Handler;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -26,6 +31,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongPredicate;
 
 /**
@@ -96,7 +102,7 @@ public final class Session {
         this.clock = clock;
         this.pending = new PendingReplies(client);
 
-        this.runs = new Runs(client, outbox);
+        this.runs = new Runs(client);
         client.useSession(transaction, pending);
     }
 
@@ -187,7 +193,8 @@ public final class Session {
         long queuedBefore = transaction.heldBytes();
         dispatch(args, false);
         // A single request is already charged to the limits of the pipeline and the node.
-        boolean isOneRequest = hasFewKeys && outbox.size() == 1 && outbox.peek() instanceof Request;
+        boolean isOneRequest =
+                hasFewKeys && outbox.size() == 1 && outbox.peek() instanceof AnyRequest;
         long held = isOneRequest ? 0 : bytes + queuedBefore - transaction.heldBytes();
         if (held > 0) {
             pending.chargeNewest(held);
@@ -203,7 +210,7 @@ public final class Session {
         }
         client.allowed(args);
         // Like Redis, let the commands that follow a client's own script wait for it.
-        String busy = (pending.size() == 0 || wasBusy) && !isPreparingExec()
+        String busy = (pending.size() == 0 && !runs.isOpen() || wasBusy) && !isPreparingExec()
                 ? CommandGuard.refusalWhileBusy(args, client)
                 : null;
         wasBusy = busy != null;
@@ -222,6 +229,7 @@ public final class Session {
                 addToRun(args);
                 return;
             }
+            closeRun();
             track(args);
             if (!isPreparingExec()) {
                 pending.expect(args, isExec(args) ? transaction.commands() : List.of());
@@ -229,10 +237,10 @@ public final class Session {
             if (client.hidesCluster() && args.name().startsWith("cluster|")) {
                 throw new RespException(NO_CLUSTER);
             }
-            if (args.name().equals("ping")) {
-                ping(args);
-            } else if (handler instanceof Handler.Data) {
+            if (handler instanceof Handler.Data) {
                 DataCommands.send(args, this);
+            } else if (args.name().equals("ping")) {
+                ping(args);
             } else if (handler instanceof SessionHandler function) {
                 args.validateKeys(limits);
                 function.run(new Call(args, this));
@@ -251,26 +259,37 @@ public final class Session {
         try {
             args.validateKeys(limits);
         } catch (RespException e) {
+            closeRun();
             pending.expect(args, List.of());
             throw e;
         }
-        Run open = runs.open();
-        if (open != null) {
-            open.add(args);
-        } else {
-            Run run = runs.begin(args);
-            pending.add(run);
-            outbox.add(run);
+        if (!runs.add(args)) {
+            closeRun();
         }
     }
 
-    /** Whether the next command could join the newest run, which should therefore not be polled while there is more input. */
+    /** Sends the open run. This must precede anything that the next command sends or changes. */
+    private void closeRun() {
+        if (!runs.isOpen()) {
+            return;
+        }
+        DataRequest request = runs.close();
+        if (request.action() instanceof RunAction run) {
+            pending.add(run);
+        } else {
+            pending.expect(Objects.requireNonNull(request.invocation()), List.of());
+            pending.add(DataCommands.handlerOf(request, this));
+        }
+        outbox.add(request);
+    }
+
+    /** Whether the next command could join a run, which {@link #poll} would close. */
     public boolean hasOpenRun() {
-        return runs.open() != null;
+        return runs.isOpen();
     }
 
     /** Clients rely on a PONG to follow the invalidations of all earlier writes, which other nodes may still be sending. */
-    private void ping(Args args) throws RespException {
+    private void ping(Args args) {
         ReplyHandler pong = ReplyHandlers.local(
                 client.isInSubscribedMode()
                         ? out -> MessageWriter.writePong(args, out)
@@ -314,14 +333,17 @@ public final class Session {
                 part.requests(),
                 part.handler(),
                 client.database(),
-                joinsBatch ? DataCommands.inClientProtocol(args, client.resp3()) : null);
+                joinsBatch
+                        ? KeyRouting.requestOf(
+                                new CommandAction(args, client.resp3()), Route.Scope.SLOT, client)
+                        : null);
     }
 
     boolean isPreparingExec() {
         return execParts != null;
     }
 
-    void send(Request request, ReplyHandler handler) {
+    void send(AnyRequest request, ReplyHandler handler) {
         if (execParts != null) {
             execParts.add(new Exec.Part(List.of(request), handler));
         } else {
@@ -330,18 +352,18 @@ public final class Session {
         }
     }
 
-    void send(List<Request> requests, ReplyHandler handler) throws RespException {
+    void send(List<? extends AnyRequest> requests, ReplyHandler handler) {
         if (execParts != null) {
             execParts.add(new Exec.Part(requests, handler));
         } else {
-            KeyRouting.checkClusterMode(requests, client);
+
             pending.add(handler);
             requests.forEach(this::enqueue);
         }
     }
 
     /** Like {@link #send(List, ReplyHandler)}, but no further command is read until the reply is written. */
-    void sendAndPause(List<Request> requests, ReplyHandler handler) throws RespException {
+    void sendAndPause(List<? extends AnyRequest> requests, ReplyHandler handler) {
         // In a transaction, EXEC pauses instead.
         int pauses = isPreparingExec() ? 0 : 1;
         send(requests, ReplyHandlers.andThen(handler, () -> pausingCommands -= pauses));
@@ -349,19 +371,24 @@ public final class Session {
     }
 
     /** Sends a request for the newest command. */
-    void enqueue(Request request) {
+    void enqueue(AnyRequest request) {
         canFetchChunks &= request.verb() != Verb.QUIT;
-        outbox.add(routed(request));
+        outbox.add(request instanceof Request keyless ? routed(keyless) : request);
     }
 
-    private Request routed(Request request) {
-        return KeyRouting.withOptions(login.withPermissions(request), client);
+    /** With {@code --forwarded}, a command such as {@code CLIENT LIST} covers only this node, as a cluster client expects. */
+    private Request routed(Request keyless) {
+        Request request = keyless.in(client.database());
+        return client.clusterMode() && request.verb() == Verb.CALL
+                ? request.toBuilder().option(Option.FORWARDED).build()
+                : request;
     }
 
     void reply(ReplyHandler handler, boolean closesConnection) {
         if (execParts != null) {
             execParts.add(new Exec.Part(List.of(), handler));
         } else {
+            closeRun();
             pending.add(handler);
             canFetchChunks &= !closesConnection;
             outbox.add(Refusal.of(Reply.ok(), closesConnection));
@@ -388,9 +415,9 @@ public final class Session {
         return canFetchChunks;
     }
 
-    void fetchChunk(Request request) {
+    void fetchChunk(DataRequest request) {
         awaitsChunk = true;
-        outbox.add(routed(request));
+        outbox.add(request);
     }
 
     /** Closes the connection in the middle of a reply. */
@@ -409,11 +436,12 @@ public final class Session {
 
     /** Returns the next request or placeholder, or null. Each one must get its reply through {@link #write}, in order. */
     public @Nullable Inbound poll() {
+        closeRun();
         return outbox.poll();
     }
 
     public boolean hasRequests() {
-        return !outbox.isEmpty();
+        return !outbox.isEmpty() || runs.isOpen();
     }
 
     /**
@@ -460,8 +488,8 @@ public final class Session {
     }
 
     private boolean accept(Reply reply, ByteBuf out) {
-        Run run = pending.oldestRun();
-        if (run != null && !Runs.isOutput(run, reply)) {
+        RunAction run = pending.oldestRun();
+        if (run != null && reply.block() == null) {
             acceptSeparately(run, reply, out);
             return true;
         }
@@ -476,10 +504,13 @@ public final class Session {
     }
 
     /** Passes each command of the oldest run its own reply. An abandoned connection may get only the first ones. */
-    private void acceptSeparately(Run run, Reply reply, ByteBuf out) {
+    private void acceptSeparately(RunAction run, Reply reply, ByteBuf out) {
         runs.wasSplit(run);
-        pending.splitOldest(command -> DataCommands.handlerOf(command, run.resp3(), this));
-        for (int i = (reply.items().isEmpty() ? run.size() : reply.items().size()) - 1;
+        pending.splitOldest(alone -> DataCommands.handlerOf(alone, this));
+        for (int i = (reply.items().isEmpty()
+                                ? run.commands().size()
+                                : reply.items().size())
+                        - 1;
                 i >= 0;
                 i--) {
             Reply own = run.replyTo(i, reply);

@@ -1,18 +1,21 @@
 package io.ringkv.redis.session;
 
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Limits;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.wire.RespException;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The commands that a client has queued since {@code MULTI}, and the keys that it watches. */
 public final class Transaction {
@@ -29,7 +32,7 @@ public final class Transaction {
     private final List<Args> queued = new ArrayList<>();
 
     /** For each watched key, the request that checks that it has not changed. */
-    private final List<Request> watches = new ArrayList<>();
+    private final List<DataRequest> watches = new ArrayList<>();
 
     /** The commands that {@code EXEC} is preparing. */
     private List<Args> executing = List.of();
@@ -144,17 +147,23 @@ public final class Transaction {
             throw new RespException("ERR WATCH inside MULTI is not allowed");
         }
         requireWatchedDatabase(call);
-        watchedDatabase = call.client().database();
+        ClientState client = call.client();
+        if (client.clusterMode() && !call.args().isInOneSlot(client.database())) {
+            throw new RespException(KeyRouting.CROSS_SLOT);
+        }
+        watchedDatabase = client.database();
         List<byte[]> keys = call.args().keys();
-        List<Request> requests =
-                keys.stream().map(key -> Request.of(Verb.WATCH, key, null)).toList();
+        List<DataRequest> requests = keys.stream()
+                .map(key ->
+                        KeyRouting.requestOf(VerbAction.watch(key, null), Route.Scope.SLOT, client))
+                .toList();
         call.sendAndPause(requests, call.gather(requests, (replies, out) -> {
             for (int i = 0; i < keys.size(); i++) {
-                watches.add(Request.builder(Verb.WATCH)
-                        .option(Option.SINCE, String.valueOf(replies.get(i).field("place")))
-                        .argument(keys.get(i))
-                        .build());
+                Version place = Version.parse(String.valueOf(replies.get(i).field("place")));
+                watches.add(requests.get(i)
+                        .with(VerbAction.watch(keys.get(i), Objects.requireNonNull(place))));
             }
+
             out.ok();
         }));
         watchedBytes += memoryOf(call.args()) + WATCH_BYTES * keys.size();
@@ -171,7 +180,7 @@ public final class Transaction {
         if (!open) {
             throw new RespException("ERR EXEC without MULTI");
         }
-        List<Request> watched = List.copyOf(watches);
+        List<DataRequest> watched = List.copyOf(watches);
         List<Args> commands = List.copyOf(queued);
         boolean hasFailed = failed;
         discard();
@@ -182,9 +191,9 @@ public final class Transaction {
         requireSelectsAllowed(commands, session);
         executesReads = commands.stream().anyMatch(Tracking::reads);
         executing = commands;
-        Exec exec = new Exec(session, commands, watched, watchedDatabase);
+        Exec exec = new Exec(session, commands, watched);
         executing = List.of();
-        List<Request> requests = exec.firstRequests();
+        List<AnyRequest> requests = exec.firstRequests();
         if (requests.isEmpty()) {
             call.reply(out -> exec.accept(Reply.ok(), out));
         } else if (exec.mustRunAlone()

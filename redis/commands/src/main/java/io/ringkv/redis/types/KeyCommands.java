@@ -17,6 +17,7 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.KeyUsage;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
@@ -88,7 +89,7 @@ public final class KeyCommands {
                             read("FREQ key", 3, KeyCommands::freq)
                                     .key(2, METADATA)
                                     .summary("Returns the access counter of LFU eviction."))
-                    .flags(NO_TOUCH)
+                    .flags(NO_TOUCH, Flag.NO_RUN)
                     .summary("Inspects a key."));
 
     private static final String SAME_OBJECTS = "ERR source and destination objects are the same";

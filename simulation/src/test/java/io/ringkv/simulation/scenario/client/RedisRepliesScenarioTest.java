@@ -2,20 +2,12 @@ package io.ringkv.simulation.scenario.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.ringkv.hashing.Slots;
-import io.ringkv.model.access.Login;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-import io.ringkv.redis.RespCodec;
-import io.ringkv.redis.session.ClientState;
-import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.settings.SimSettings;
@@ -44,25 +36,11 @@ class RedisRepliesScenarioTest {
 
     /** Sends one command through the codec of a node's Redis port. */
     private String redis(SimHost node, String command) {
-        RespCodec codec = new RespCodec(
-                new ClientState(1, "", "", false, new CommandMonitor(() -> 0), true, () -> 0),
-                Login.ofServer(),
-                Limits.DEFAULT,
-                any -> true,
-                () -> 0);
-        ByteBuf in = Unpooled.copiedBuffer(command + "\r\n", StandardCharsets.US_ASCII);
-        Script.Connection connection = script.connect(node);
-        int[] sent = {0};
-        for (Inbound next = codec.next(in); next != null; next = codec.next(in)) {
-            connection.send((Request) next);
-            sent[0]++;
-        }
-        for (int second = 0; second < 70 && connection.replies.size() < sent[0]; second++) {
+        RedisClient client = script.redis(node).send(command);
+        for (int second = 0; second < 70 && client.received().isEmpty(); second++) {
             script.seconds(1);
         }
-        ByteBuf out = Unpooled.buffer();
-        connection.replies.forEach(reply -> codec.write(reply, out));
-        return out.toString(StandardCharsets.US_ASCII);
+        return client.received().get(0);
     }
 
     private static String pairs(String value) {
@@ -73,7 +51,7 @@ class RedisRepliesScenarioTest {
         String[] read = {"-"};
         script.waitFor("all values", () -> {
             read[0] = redis(nodes.get(0), "MGET " + String.join(" ", KEYS));
-            return read[0].startsWith("*");
+            return read[0].startsWith("[");
         });
         return read[0];
     }
@@ -86,14 +64,14 @@ class RedisRepliesScenarioTest {
         List<String> commands = List.of("MSET" + pairs("new"), "DEL " + String.join(" ", KEYS));
         List<SimHost> paused = nodes.subList(5 - pausedCount, 5);
         for (String command : commands) {
-            assertThat(redis(nodes.get(0), "MSET" + pairs("old"))).isEqualTo("+OK\r\n");
+            assertThat(redis(nodes.get(0), "MSET" + pairs("old"))).isEqualTo("OK");
             String before = values();
             paused.forEach(script.cluster()::pause);
             script.seconds(5);
             String reply = redis(nodes.get(0), command);
             paused.forEach(script.cluster()::resume);
             script.seconds(5);
-            assertThat(reply).startsWith(pausedCount == 2 ? "-UNKNOWN" : "-CLUSTERDOWN");
+            assertThat(reply).startsWith(pausedCount == 2 ? "UNKNOWN" : "CLUSTERDOWN");
             assertThat(values().equals(before)).as(reply).isEqualTo(pausedCount == 4);
         }
         assertThat(script.broken()).isEmpty();
@@ -113,7 +91,7 @@ class RedisRepliesScenarioTest {
         abandoned.close();
         script.seconds(0.5);
         script.cluster().coordinators().all().forEach(SimHost::resume);
-        assertThat(redis(replica, "INCR counter")).isEqualTo(":1\r\n");
+        assertThat(redis(replica, "INCR counter")).isEqualTo("1");
     }
 
     @Test

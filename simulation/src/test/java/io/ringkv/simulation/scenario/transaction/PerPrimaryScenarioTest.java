@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
-import io.ringkv.protocol.Option;
-import io.ringkv.protocol.Request;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
-import io.ringkv.simulation.scenario.rules.CollectionSchedules;
 import io.ringkv.simulation.scenario.rules.TransactionSchedules;
 import io.ringkv.simulation.settings.Layout;
 import io.ringkv.simulation.world.SimHost;
@@ -284,15 +281,6 @@ class PerPrimaryScenarioTest {
                 .startsWith("UNKNOWN ")
                 .contains("(OOM)");
         assertThat(script.redis(node, "MGET " + a + " " + b)).isEqualTo("[1, nil]");
-    }
-
-    @Test
-    void the_option_is_refused_for_other_commands() {
-        Request rename = CollectionSchedules.call("RENAME " + a + " " + b, 0).toBuilder()
-                .option(Option.PER_PRIMARY)
-                .build();
-
-        assertThat(script.call(node, rename).errorCode()).isEqualTo("BAD_ARGUMENT");
     }
 
     private static String[] pairs(List<String> keys, String suffix) {

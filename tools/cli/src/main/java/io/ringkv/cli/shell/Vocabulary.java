@@ -26,15 +26,8 @@ public final class Vocabulary {
 
     private static final int KEYS_MAX = 1_000;
 
-    private static final Set<Option> INTERNAL_OPTIONS = Set.of(
-            Option.FORWARDED,
-            Option.CROSS_SLOT,
-            Option.READ_KEYS,
-            Option.REPORT,
-            Option.CHECK_OOM,
-            Option.PER_PRIMARY,
-            Option.INDEX,
-            Option.SPLIT);
+    private static final Set<Option> INTERNAL_OPTIONS =
+            Set.of(Option.FORWARDED, Option.CROSS_SLOT, Option.READ_KEYS, Option.INDEX);
 
     private final Map<String, List<String>> commands = new LinkedHashMap<>();
     private final Map<String, List<String>> commandArguments;

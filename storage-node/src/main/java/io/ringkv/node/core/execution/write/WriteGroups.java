@@ -12,7 +12,6 @@ import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.Run;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
@@ -46,7 +45,7 @@ import java.util.function.IntPredicate;
  */
 public final class WriteGroups {
     /** A group ends once its replies and the new rows of its keys have this size. Its time slice bounds its pages. */
-    static final int BYTES_MAX = Run.REPLY_BYTES_MAX;
+    static final int BYTES_MAX = RunAction.REPLY_BYTES_MAX;
 
     /** The workers of a reliable queue move its elements to a second list. */
     public static final int KEYS_MAX = 2;

@@ -29,7 +29,6 @@ import io.ringkv.redis.request.ScriptAction;
 import io.ringkv.redis.request.ScriptOptions;
 import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.request.VerbOptions;
-import io.ringkv.redis.session.ScriptReport;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -75,8 +74,8 @@ final class ActionCodec {
             BatchAction.Mode.FLUSH_DATABASE,
             BatchAction.Mode.FLUSH_ALL,
             BatchAction.Mode.PIPELINE);
-    private static final List<ScriptReport.Scope> REPORTS =
-            List.of(ScriptReport.Scope.NONE, ScriptReport.Scope.REFUSALS, ScriptReport.Scope.ALL);
+    private static final List<ScriptOptions.Report> REPORTS = List.of(
+            ScriptOptions.Report.NONE, ScriptOptions.Report.REFUSALS, ScriptOptions.Report.ALL);
 
     // Flags of a verb
     private static final int HAS_OPERAND = 1;

@@ -9,7 +9,6 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.node.core.request.forward.FrameReceiver;
-import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
@@ -262,14 +261,10 @@ public final class OperationReplies {
         }
         Reply withEpoch = operation.epoch() < epoch ? result.with("epoch", epoch) : result;
         traces.replied(operation, withEpoch);
-        Forwarded header = operation.forwarded();
-        if (header != null && isWorthLogging(operation)) {
+        if (operation.isForwarded() && isWorthLogging(operation)) {
 
             network.recordForwarded(
-                    operation.connection(),
-                    operation.arrivedAt(),
-                    () -> TextRequests.of(operation.request(), header),
-                    reply);
+                    operation.connection(), operation.arrivedAt(), operation.request(), reply);
         }
         Consumer<Reply> onReply = operation.onReply();
         if (onReply == null) {

@@ -36,10 +36,10 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.redis.RequestParser;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.request.BatchAction;
+import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
@@ -163,18 +163,27 @@ public final class ClientServices implements Service, StatsSource {
         caches.announceFlush();
     }
 
-    /** Whether {@link #call} executes a data request, instead of a primary. */
-    public static boolean serves(Request request) {
-        return request.invocation() instanceof Args args
-                && (!args.command().isData() || args.blocks());
-    }
-
     /** See {@link ClientCaches#withWriter}. */
     public DataRequest withWriter(long connection, DataRequest request) {
         return caches.withWriter(connection, request);
     }
 
-    public void call(long now, long connection, long sequence, Request call) {
+    /** Lets a client wait in a blocking command. */
+    public void block(long now, long connection, long sequence, DataRequest request) {
+        CommandAction command = (CommandAction) request.action();
+        blocked.add(
+                now,
+                connection,
+                sequence,
+                command,
+                request.route(),
+                request.origin().tracksKeys()
+                        ? caches.ofBlockingRead(connection, request.database(), command.keys())
+                        : null);
+    }
+
+    /** Executes a command that concerns connections. */
+    public void call(long connection, long sequence, Request call) {
         Consumer<Reply> respond = reply -> network.sendReply(connection, sequence, reply);
         Args args = Args.of(call);
         switch (args.name()) {
@@ -195,17 +204,6 @@ public final class ClientServices implements Service, StatsSource {
             default -> {
                 if (ClientDirectory.changesPause(args)) {
                     directory.request(connection, call, respond);
-                } else if (args.blocks()) {
-                    blocked.add(
-                            now,
-                            connection,
-                            sequence,
-                            RequestParser.commandOf(call),
-                            RequestParser.routeOf(call),
-                            call.has(Option.READ_KEYS)
-                                    ? caches.ofBlockingRead(
-                                            connection, call.database(), args.keys())
-                                    : null);
                 } else if (args.name().equals("client|tracking")) {
                     setTracking(connection, call, respond);
                 } else {

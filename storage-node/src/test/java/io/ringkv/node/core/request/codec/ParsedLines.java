@@ -12,9 +12,11 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.codec.RequestDecoder;
 import io.ringkv.protocol.codec.RequestEncoder;
 import io.ringkv.redis.RequestParser;
+import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.InvalidRequestException;
-import io.ringkv.redis.request.PermissionCache;
+
+import org.jspecify.annotations.Nullable;
 
 /** Builds requests from lines of the text protocol, as a node does for those of a client. */
 public final class ParsedLines {
@@ -38,9 +40,20 @@ public final class ParsedLines {
         return (Request) found;
     }
 
+    public static DataRequest typed(String lines) {
+        return typed(text(lines));
+    }
+
+    /** Returns the request for a chunk of the reply to a command, as a session builds it. */
+    public static DataRequest chunk(String call, @Nullable String cursor) {
+        DataRequest request = typed(call);
+        return request.with(
+                new CommandAction(((CommandAction) request.action()).args(), false, cursor));
+    }
+
     public static DataRequest typed(Request text) {
         try {
-            return new RequestParser(Limits.DEFAULT, new PermissionCache()).parse(text);
+            return new RequestParser(Limits.DEFAULT).parse(text, null);
         } catch (InvalidRequestException e) {
             throw new AssertionError(e);
         }

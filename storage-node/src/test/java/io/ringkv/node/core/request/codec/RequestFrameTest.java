@@ -7,7 +7,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.pending.TextRequests;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -24,6 +23,7 @@ import io.ringkv.redis.request.Origin;
 import io.ringkv.redis.request.PermissionCache;
 import io.ringkv.redis.request.Route;
 import io.ringkv.redis.request.ScriptAction;
+import io.ringkv.redis.request.ScriptOptions;
 import io.ringkv.redis.request.WaiterAttempt;
 import io.ringkv.script.Sha1;
 
@@ -47,17 +47,21 @@ class RequestFrameTest {
                 Unpooled.wrappedBuffer(HexFormat.of().parseHex("0123456789".repeat(8) + "01")));
         Forwarded queued = new Forwarded(7, HEADER.timeoutNanos(), 60_000_000_000L, 0, null, false);
         DataRequest writer = typed("PUT --level=all --length=0 k\n");
-        DataRequest pinned = typed(script("--resp=3 --read-keys", "fcall f", ""));
+        DataRequest pinned = withOptions(
+                typed(script("", "fcall f", "")),
+                new ScriptOptions(true, false, true, false, ScriptOptions.Report.NONE));
         DataRequest flush = typed("BATCH --count=1\nEXISTS k");
         DataRequest scripts = typed(String.join(
                 "\n",
                 "BATCH --count=4 --each",
-                script("--rights=+get", "eval", "a"),
-                script("--rights=+get", "eval", ""),
+                script("", "eval", "a"),
+                script("", "eval", ""),
                 script("", "eval", "b"),
-                script("--rights=+set", "eval", "c")));
+                script("", "eval", "c")));
         List<Action> parts = new ArrayList<>(scripts.action().parts());
-        parts.set(1, ((ScriptAction) parts.get(1)).pinned("abc"));
+        parts.set(0, withRules(parts.get(0), "+get"));
+        parts.set(1, withRules(parts.get(1), "+get").pinned("abc"));
+        parts.set(3, withRules(parts.get(3), "+set"));
         return List.of(
                 entry("GET k"),
                 entry(new DataRequest(
@@ -66,7 +70,8 @@ class RequestFrameTest {
                         typed("PUT k v"),
                         new Forwarded(7, HEADER.timeoutNanos(), 0, 0, attempt, false)),
                 new RequestFrame.Entry(typed("CALL INCR k"), queued),
-                new RequestFrame.Entry(typed("CALL --resp=3 --per-primary MGET a b"), queued),
+                new RequestFrame.Entry(
+                        typed("CALL --resp=3 MGET a b").with(Route.Scope.PER_PRIMARY), queued),
                 entry("GET --level=one k"),
                 entry("EXISTS --trace=t.1 --no-touch k"),
                 entry("PUT --if=3.4 --ttl=0ms k v"),
@@ -81,13 +86,17 @@ class RequestFrameTest {
                 entry("WATCH --since=3.4 k"),
                 ofClient(-2, typed("COPY --if=absent --cross-slot k other")),
                 ofClient(5, withIdOfNode("RENAME --cross-slot" + ID + " k other", true)),
-                entry("CALL --cursor=1f LRANGE k 0 -1"),
+                entry(ParsedLines.chunk("CALL LRANGE k 0 -1", "1f")),
                 ofWaiter("CALL BLPOP k 0", new WaiterAttempt(0, 0, null)),
                 ofWaiter("CALL BLPOP k 0", new WaiterAttempt(4, 5, new Version(3, 4))),
-                entry(withIdOfNode(
-                        script("--read-only --report=all" + ID, "evalsha", "abc"), false)),
+                entry(withOptions(
+                        withIdOfNode(script(ID.strip(), "evalsha", "abc"), false),
+                        new ScriptOptions(false, true, false, false, ScriptOptions.Report.ALL))),
                 entry(pinned.with(((ScriptAction) pinned.action()).pinned("abc"))),
-                entry(script("--check-oom --report=refusals", "eval", "return 1")),
+                entry(withOptions(
+                        typed(script("", "eval", "return 1")),
+                        new ScriptOptions(
+                                false, false, false, true, ScriptOptions.Report.REFUSALS))),
                 entry(flush.with(
                         new BatchAction(flush.action().parts(), BatchAction.Mode.FLUSH_DATABASE))),
                 entry(flush.with(
@@ -102,10 +111,26 @@ class RequestFrameTest {
         DataRequest flush = batch.with(new BatchAction(
                 ((BatchAction) batch.action()).parts(), BatchAction.Mode.FLUSH_ALL));
 
-        assertThat(TextRequests.of(flush, HEADER).name()).isEqualTo("DELETE_ALL");
-        assertThat(TextRequests.of(flush, HEADER).option(Option.TRACE)).isEqualTo("t.1");
+        assertThat(flush.toText().name()).isEqualTo("DELETE_ALL");
+        assertThat(flush.toText().option(Option.TRACE)).isEqualTo("t.1");
         assertThat(all())
-                .allMatch(entry -> TextRequests.of(entry.request(), HEADER).has(Option.FORWARDED));
+                .allMatch(entry -> entry.request().isFlush()
+                        || entry.request().toText().verb() == entry.request().verb());
+    }
+
+    private static DataRequest withOptions(DataRequest request, ScriptOptions options) {
+        ScriptAction script = (ScriptAction) request.action();
+        return request.with(new ScriptAction(script.key(), script.call(), options, null, null));
+    }
+
+    private static ScriptAction withRules(Action part, String rules) {
+        ScriptAction script = (ScriptAction) part;
+        return new ScriptAction(
+                script.key(),
+                script.call(),
+                script.options(),
+                new PermissionCache().of(rules),
+                null);
     }
 
     private static DataRequest typed(String line) {

@@ -9,6 +9,7 @@ import io.ringkv.cli.command.keys.CallCommand;
 import io.ringkv.cli.command.keys.MessageFeed;
 import io.ringkv.model.access.Login;
 import io.ringkv.options.CommandException;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Inbound;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -132,8 +133,8 @@ final class RedisLines {
         ByteBuf resp = Unpooled.buffer();
         for (Inbound next = current.poll(); next != null; next = current.poll()) {
             Reply reply = Reply.ok();
-            if (next instanceof Request request) {
-                reply = cluster.send(TextTransactionGuard.inheritOptions(line, request));
+            if (next instanceof AnyRequest request) {
+                reply = cluster.send(TextTransactionGuard.inheritOptions(line, request.toText()));
                 onNodeReply.accept(reply);
             }
             current.write(reply, resp);

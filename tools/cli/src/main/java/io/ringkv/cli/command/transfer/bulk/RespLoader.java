@@ -10,8 +10,8 @@ import io.ringkv.client.RingKvClient;
 import io.ringkv.model.library.Libraries;
 import io.ringkv.model.library.LibraryChange;
 import io.ringkv.options.ExitCode;
+import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -82,7 +82,7 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
     private void execute(byte[] command, long number) {
         ByteBuf bytes = Unpooled.wrappedBuffer(command);
         for (Inbound next = codec.next(bytes); next != null; next = codec.next(bytes)) {
-            if (next instanceof Request request) {
+            if (next instanceof AnyRequest request) {
                 if (request.invocation() instanceof Args args
                         && (args.blocks() || args.command().has(Flag.STATEFUL))) {
                     inFlight.finish();
@@ -93,8 +93,8 @@ final class RespLoader implements RequestPipeline.ReplyHandler {
                 }
                 queued.clear();
                 commandNumbers.add(number);
-                progress.sending(request.longOption(Option.UNTIL, Long.MAX_VALUE));
-                inFlight.send(client, forNode(request));
+                progress.sending(Long.MAX_VALUE);
+                inFlight.send(client, forNode(request.toText()));
             } else if (next instanceof Refusal local) {
                 // The codec translates replies in the order of the commands.
                 inFlight.finish();

@@ -64,6 +64,12 @@ class KvLoadTest extends InProcessKv {
         if (request.parts().stream().anyMatch(part -> part.verb() == Verb.WATCH)) {
             return Reply.conflict();
         }
+        if (request.name().equals("SET")) {
+            List<byte[]> words = request.invocation().words();
+            applied.add("SET " + new String(words.get(1), UTF_8) + "="
+                    + new String(words.get(2), UTF_8));
+            return Reply.ok().withBlock("+OK\r\n".getBytes(UTF_8));
+        }
         applied.add(request.verb()
                 + (request.hasKey() ? " " + new String(request.key(), UTF_8) : "")
                 + (request.value() == null
@@ -94,7 +100,7 @@ class KvLoadTest extends InProcessKv {
         assertThat(load("a.resp", "SET old 1\nFLUSHDB\nSET new 1\nPING"))
                 .as(err())
                 .isZero();
-        assertThat(applied).containsExactly("PUT old=1", "DELETE_ALL", "PUT new=1");
+        assertThat(applied).containsExactly("SET old=1", "DELETE_ALL", "SET new=1");
         assertThat(err()).contains("loaded 4 commands");
     }
 
@@ -110,7 +116,7 @@ class KvLoadTest extends InProcessKv {
         String file =
                 "#TS:1700000000\r\nMULTI\nFLUSHDB\nSET a 1\nEXEC\nMULTI\nSET b 1\nSET c 2\nEXEC\n";
         assertThat(load("a.resp", file)).as(err()).isZero();
-        assertThat(applied).containsExactly("DELETE_ALL", "PUT a=1", "BATCH b");
+        assertThat(applied).containsExactly("DELETE_ALL", "SET a=1", "BATCH b");
         assertThat(err()).contains("not atomically", "loaded 8 commands");
     }
 
@@ -149,7 +155,7 @@ class KvLoadTest extends InProcessKv {
 
         assertThat(load(name, file)).as(err()).isEqualTo(4);
 
-        assertThat(applied).containsExactly("PUT last=3");
+        assertThat(applied).containsExactly(name.endsWith(".resp") ? "SET last=3" : "PUT last=3");
         assertThat(err()).contains(" 1: ", " 2: ", "all others are");
     }
 

@@ -117,10 +117,13 @@ class RoundTripTest extends InProcessKv {
                 yield Reply.ok();
             }
             case CALL -> {
-                // SET key value PXAT time
+                // SET key value [PXAT time]
                 List<byte[]> words = request.invocation().words();
                 loaded.add(new ListedKey(
-                        words.get(1), Version.NONE, WholeNumber.parse(words.get(4)), words.get(2)));
+                        words.get(1),
+                        Version.NONE,
+                        words.size() == 3 ? Row.NEVER : WholeNumber.parse(words.get(4)),
+                        words.get(2)));
                 yield Reply.ok().withBlock("+OK\r\n".getBytes(UTF_8));
             }
             case SCAN -> Reply.value(ListedKeys.encode(stored));

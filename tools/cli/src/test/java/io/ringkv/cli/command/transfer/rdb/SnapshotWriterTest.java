@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.cli.command.transfer.content.LeftOut;
 import io.ringkv.client.RingKvClient;
 import io.ringkv.client.ScriptedServer;
+import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.Row;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
@@ -59,7 +60,9 @@ class SnapshotWriterTest {
     @Test
     void theKeysOfASlotShareRequestsOfBoundedSize() throws IOException {
         assertThat(write(900, 1 << 20, any -> Reply.ok()))
-                .allMatch(batch -> batch.isIn(batch.slot()) && batch.has(Option.REQUEST_ID))
+                .allMatch(batch ->
+                        batch.keys().stream().allMatch(key -> Slots.has(batch.slot(), key))
+                                && batch.has(Option.REQUEST_ID))
                 .extracting(Request::keyCount)
                 .containsExactly(200, 200, 200, 100, 100, 100);
     }
