@@ -8,10 +8,6 @@ public sealed interface AnyRequest extends Inbound permits Request, KeyRequest {
     @Nullable
     String tag();
 
-    /** Returns the id under which the request is logged; null if there is none. */
-    @Nullable
-    String trace();
-
     /** Returns the verb, which is {@link Verb#CALL} for a Redis command. */
     Verb verb();
 

@@ -1,7 +1,4 @@
 package io.ringkv.protocol;
 
 /** A request on keys in typed form. Its one implementation is in the Redis module, because it holds Redis commands. */
-public non-sealed interface KeyRequest extends AnyRequest {
-    /** Returns the number of keys that the request names. */
-    int keyCount();
-}
+public non-sealed interface KeyRequest extends AnyRequest {}

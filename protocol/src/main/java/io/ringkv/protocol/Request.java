@@ -105,11 +105,6 @@ public final class Request implements AnyRequest {
     }
 
     @Override
-    public @Nullable String trace() {
-        return option(Option.TRACE);
-    }
-
-    @Override
     public Request toText() {
         return this;
     }

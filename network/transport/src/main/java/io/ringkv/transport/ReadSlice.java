@@ -2,7 +2,7 @@ package io.ringkv.transport;
 
 import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Inbound;
-import io.ringkv.protocol.KeyRequest;
+import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Verb;
 
 /**
@@ -50,18 +50,21 @@ public final class ReadSlice {
             now = System.nanoTime();
         }
         int count = found instanceof AnyRequest request ? request.commandCount() : 1;
-        sinceClockRead = isCheap(found) ? sinceClockRead + count : REQUESTS_PER_CLOCK_READ;
+        sinceClockRead = found instanceof AnyRequest request && isCheap(request)
+                ? sinceClockRead + count
+                : REQUESTS_PER_CLOCK_READ;
         requests += count;
         iterationRequests += count;
         return now;
     }
 
-    private static boolean isCheap(Inbound found) {
-        return found instanceof KeyRequest request
-                && (request.commandCount() > 1
+    private static boolean isCheap(AnyRequest request) {
+        Invocation command = request.invocation();
+        return command != null
+                ? command.keys().size() == 1
+                : request.commandCount() > 1
                         || request.verb() == Verb.GET
-                        || request.verb() == Verb.PUT
-                        || request.verb() == Verb.CALL && request.keyCount() == 1);
+                        || request.verb() == Verb.PUT;
     }
 
     /**

@@ -10,7 +10,7 @@ import io.ringkv.protocol.Request;
  * {@code now} is a monotonic clock in nanoseconds, and all output goes through a {@link ClientNetwork}. All calls come from one
  * thread. An event loop turn is any number of calls, followed by {@link #endTurn}.
  */
-public interface Actor extends ScriptKeys {
+public interface Actor {
     /** Starts the process; called once, before any other call. */
     void start(long now);
 
@@ -25,7 +25,7 @@ public interface Actor extends ScriptKeys {
         request(now, connection, sequence, request.toText());
     }
 
-    @Override
+    /** Whether a script of the request may use other keys than those that it declares. */
     default boolean mayUseUndeclaredKeys(KeyRequest request) {
         return true;
     }

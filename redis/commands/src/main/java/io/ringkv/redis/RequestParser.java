@@ -1,5 +1,6 @@
 package io.ringkv.redis;
 
+import io.ringkv.model.access.Login;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Option;
@@ -55,17 +56,17 @@ public final class RequestParser {
                         && !args.command().isData());
     }
 
-    /** @param permissions those of the request's scripts; null if they may do everything */
-    public DataRequest parse(Request received, @Nullable Permissions permissions)
+    /** @param login that of the user whose permissions the request's scripts get; null if they may do everything */
+    public DataRequest parse(Request received, @Nullable Login login)
             throws InvalidRequestException {
         try {
             Request request = CallRequests.resolve(received, limits);
-            Action action = actionOf(request, permissions);
+            Action action = actionOf(request, login);
             return new DataRequest(
                     action,
                     routeOf(request, action),
                     request.optionCount() == 0 ? Origin.DEFAULT : originOf(request),
-                    request.tag());
+                    request);
         } catch (IllegalArgumentException e) {
             throw InvalidRequestException.badArgument(String.valueOf(e.getMessage()));
         } catch (RespException e) {
@@ -73,7 +74,7 @@ public final class RequestParser {
         }
     }
 
-    /** Returns a request of a session with the options of the line that had its command. A {@code WATCH} has no level and no id. */
+    /** Returns a request of a text session with the options of the line that had its command. A {@code WATCH} has no level and no id. */
     static DataRequest inheritOptions(Request line, DataRequest request)
             throws InvalidRequestException {
         if (line.optionCount() == 0) {
@@ -81,34 +82,30 @@ public final class RequestParser {
         }
         boolean isWatch = request.verb() == Verb.WATCH;
         Route route = request.route();
+        Level level = isWatch ? route.level() : levelOf(line, route.level());
+        Deduplication id = isWatch ? null : deduplicationOf(line, request.writes());
+        Origin own = request.origin();
         return new DataRequest(
                 request.action(),
-                new Route(
-                        route.database(),
-                        isWatch ? route.level() : levelOf(line, route.level()),
-                        route.scope(),
-                        route.isOrdered(),
-                        route.reportsLastCommit(),
-                        route.followsRedirects(),
-                        route.epoch(),
-                        timeoutOf(line, route.timeout())),
+                new Route(route.database(), level, route.scope(), false)
+                        .with(timeoutOf(line, route.timeout())),
                 new Origin(
-                        isWatch ? null : deduplicationOf(line, request.writes()),
+                        id,
                         null,
-                        line.trace(),
+                        line.option(Option.TRACE),
                         0,
-                        request.origin().touchesKeys(),
-                        request.origin().tracksKeys()));
+                        own.touchesKeys(),
+                        own.tracksKeys()));
     }
 
-    private static Action actionOf(Request request, @Nullable Permissions permissions) {
+    private static Action actionOf(Request request, @Nullable Login login) {
         return switch (request.verb()) {
             case CALL -> new CommandAction(Args.of(request), isResp3(request));
-            case EVAL -> scriptOf(request, permissions);
+            case EVAL -> scriptOf(request, login);
             case BATCH ->
                 new BatchAction(
                         request.parts().stream()
-                                .map(part -> actionOf(part, permissions))
+                                .map(part -> actionOf(part, login))
                                 .toList(),
                         request.has(Option.EACH)
                                 ? BatchAction.Mode.EACH
@@ -131,9 +128,10 @@ public final class RequestParser {
         return request.longOption(Option.RESP, 2) == 3;
     }
 
-    private static ScriptAction scriptOf(Request eval, @Nullable Permissions permissions) {
+    private static ScriptAction scriptOf(Request eval, @Nullable Login login) {
         ScriptOptions options = new ScriptOptions(
                 isResp3(eval), eval.has(Option.READ_ONLY), false, false, ScriptOptions.Report.NONE);
+        Permissions permissions = login == null ? null : Permissions.of(login);
         return new ScriptAction(eval.key(), ScriptCall.of(eval), options, permissions, null);
     }
 
@@ -153,13 +151,18 @@ public final class RequestParser {
 
     private static Route routeOf(Request request, Action action) {
         Timeout timeout = Timeout.defaultFor(action);
-        if (request.optionCount() == 0 && timeout.factor() == 1) {
+        // A verb on several slots is marked here, so that its connection keeps it in order.
+        boolean crossesSlots = request.has(Option.CROSS_SLOT)
+                || request.verb() != Verb.CALL
+                        && action.keyCount() > 1
+                        && !action.isIn(request.slot());
+        if (request.optionCount() == 0 && timeout.factor() == 1 && !crossesSlots) {
             return Route.DEFAULT;
         }
         return new Route(
                 request.database(),
                 levelOf(request, Level.QUORUM),
-                request.has(Option.CROSS_SLOT) ? Route.Scope.CROSS_SLOT : Route.Scope.SLOT,
+                crossesSlots ? Route.Scope.CROSS_SLOT : Route.Scope.SLOT,
                 false,
                 false,
                 request.has(Option.FORWARDED),
@@ -181,7 +184,7 @@ public final class RequestParser {
         return new Origin(
                 deduplicationOf(request, request.writes()),
                 null,
-                request.trace(),
+                request.option(Option.TRACE),
                 0,
                 !request.has(Option.NO_TOUCH));
     }

@@ -4,7 +4,6 @@ import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.protocol.actor.Actor;
-import io.ringkv.protocol.actor.ScriptKeys;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandGroup;
 import io.ringkv.redis.request.BatchAction;
@@ -72,55 +71,44 @@ public final class Sequencer {
      * request may be read until then.
      */
     public boolean tryAdmit(
-            ScriptKeys scripts, AnyRequest request, boolean othersInFlight, boolean isStrict) {
+            Actor actor, AnyRequest request, boolean othersInFlight, boolean isStrict) {
+        Destination next;
+        int nextDatabase = 0;
+        int nextScriptSlot = -1;
         if (request instanceof DataRequest onKeys) {
-            return tryAdmitOnKeys(scripts, onKeys, othersInFlight, isStrict);
+            nextDatabase = onKeys.database();
+            boolean isOrdered = isStrict || onKeys.isOrdered() || nextDatabase != 0;
+            boolean followsScript = !isOrdered && needsOrderOfScript(actor, onKeys, othersInFlight);
+            next = isOrdered || followsScript
+                    ? strictDestination(onKeys)
+                    : relaxedDestination(onKeys);
+            nextScriptSlot = followsScript && next == Destination.ORDERED ? onKeys.slot() : -1;
+        } else if (othersInFlight
+                && (isStrictDestination() ? isIndependent(request) : isReportAfterCount(request))) {
+            return true;
+        } else {
+            next = keylessDestination(request);
         }
-        return othersInFlight
-                        && (isStrictDestination()
-                                ? isIndependent(request)
-                                : isReportAfterCount(request))
-                || tryEnter(keylessDestination(request), 0, request, othersInFlight);
-    }
 
-    private boolean tryAdmitOnKeys(
-            ScriptKeys scripts, DataRequest request, boolean othersInFlight, boolean isStrict) {
-        boolean isOrdered = isStrict || request.isOrdered() || request.database() != 0;
-        boolean followsScript = !isOrdered && needsOrderOfScript(scripts, request, othersInFlight);
-        Destination next = isOrdered || followsScript
-                ? strictDestination(request)
-                : relaxedDestination(request);
-        if (!tryEnter(next, request.database(), request, othersInFlight)) {
-            return false;
-        }
-        if (followsScript && next == Destination.ORDERED) {
-            scriptSlot = request.slot();
-        }
-        return true;
-    }
-
-    private boolean tryEnter(
-            Destination next, int nextDatabase, AnyRequest request, boolean othersInFlight) {
         if (othersInFlight && !mayJoin(next, nextDatabase, request)) {
             waiting = request;
             return false;
         }
         destination = next;
         database = nextDatabase;
-        scriptSlot = -1;
+        scriptSlot = nextScriptSlot;
         verb = request.verb();
         writes = request.writes();
         return true;
     }
 
     /** Nothing may overtake a script whose keys are unknown. A request for its slot can follow it without a round trip. */
-    private boolean needsOrderOfScript(
-            ScriptKeys scripts, DataRequest request, boolean othersInFlight) {
+    private boolean needsOrderOfScript(Actor actor, DataRequest request, boolean othersInFlight) {
         if (request.isCrossSlot() || request.isSplit()) {
             return false;
         }
         return othersInFlight && scriptSlot >= 0 && request.slot() == scriptSlot
-                || request.action().hasScript() && scripts.mayUseUndeclaredKeys(request);
+                || request.action().hasScript() && actor.mayUseUndeclaredKeys(request);
     }
 
     private boolean isStrictDestination() {
@@ -188,40 +176,30 @@ public final class Sequencer {
         if (request.isSplit()) {
             return Destination.SPLIT;
         }
-        if (isSearch(request)) {
-            return Destination.SEARCH;
-        }
         return request.action() instanceof BatchAction batch
                         && batch.anyPart(part -> part.keyCount() == 0)
                 ? Destination.CLUSTER
                 : Destination.SLOTS;
     }
 
+    /**
+     * A scan or a flush reaches the slots one after the other. A subscriber expects the writes before a message to be visible. The
+     * invalidations that the PING of a caching client waits for can be written only after all earlier replies.
+     */
     private static Destination keylessDestination(AnyRequest request) {
-        if (isSearch(request)) {
-            return Destination.SEARCH;
+        if (request.invocation() instanceof Args args) {
+            if (args.command().group() == CommandGroup.SEARCH) {
+                return Destination.SEARCH;
+            }
+            return args.writes() || args.name().equals("ping")
+                    ? Destination.CLUSTER
+                    : Destination.SLOTS;
         }
-        return concernsCluster(request) ? Destination.CLUSTER : Destination.SLOTS;
-    }
-
-    private static boolean isSearch(AnyRequest request) {
-        return request.invocation() instanceof Args args
-                && args.command().group() == CommandGroup.SEARCH;
-    }
-
-    /** A scan or a flush reaches the slots one after the other. A subscriber expects the writes before a message to be visible. */
-    private static boolean concernsCluster(AnyRequest request) {
         return switch (request.verb()) {
-            case CALL -> request.writes() || isPing(request);
             case SCAN, COUNT, DELETE_ALL, WAIT_SYNC, SET_USER, DELETE_USER, LIBRARIES, SET_CONFIG ->
-                true;
-            default -> false;
+                Destination.CLUSTER;
+            default -> Destination.SLOTS;
         };
-    }
-
-    /** The invalidations that the PING of a caching client waits for can be written only after all earlier replies. */
-    private static boolean isPing(AnyRequest call) {
-        return call.invocation() instanceof Args args && args.name().equals("ping");
     }
 
     /**

@@ -24,8 +24,6 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.InvalidRequestException;
-import io.ringkv.redis.request.Permissions;
-import io.ringkv.redis.request.Route;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.Session;
 import io.ringkv.redis.wire.RespException;
@@ -214,24 +212,11 @@ public final class TextCodec implements ClientCodec {
             return refusal(request, refusal);
         }
         client.allowed(request);
-        if (!RequestParser.accepts(inDatabase)) {
-            return inDatabase;
-        }
         try {
-            boolean mayHaveScript = request.verb() == Verb.EVAL || request.verb() == Verb.BATCH;
-            return marked(parser.parse(inDatabase, mayHaveScript ? Permissions.of(login) : null));
+            return RequestParser.accepts(inDatabase) ? parser.parse(inDatabase, login) : inDatabase;
         } catch (InvalidRequestException e) {
             return refusal(request, e.reply());
         }
-    }
-
-    /** Marks a verb with keys in several slots, so that its connection keeps it in order with other requests. */
-    private static DataRequest marked(DataRequest request) {
-        boolean crossesSlots = request.verb() != Verb.CALL
-                && !request.isCrossSlot()
-                && request.keyCount() > 1
-                && !request.action().isIn(request.slot());
-        return crossesSlots ? request.with(Route.Scope.CROSS_SLOT) : request;
     }
 
     private static Refusal refusal(Request request, Reply error) {

@@ -125,7 +125,9 @@ public final class VerbPermissions {
         }
         int selected = database;
         for (Request part : request.parts()) {
-            selected = Args.databaseAfter(part, selected);
+            selected = part.invocation() instanceof Args args
+                    ? args.databaseAfter(selected)
+                    : selected;
             Denial denial = denial(user, part, selected);
             if (denial != null) {
                 return denial;

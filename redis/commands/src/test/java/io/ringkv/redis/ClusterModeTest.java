@@ -21,6 +21,7 @@ import io.ringkv.protocol.view.Member;
 import io.ringkv.protocol.view.MemberState;
 import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
+import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.session.ClientState;
 
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class ClusterModeTest {
             () -> 0);
     private final ByteBuf in = Unpooled.buffer();
     private final ByteBuf out = Unpooled.buffer();
-    private final List<Request> requests = new ArrayList<>();
+    private final List<AnyRequest> requests = new ArrayList<>();
 
     /** Sends inline commands, and returns the bytes of the replies. */
     private String replies(Function<Request, Reply> node, String... lines) {
@@ -59,7 +60,7 @@ class ClusterModeTest {
         for (Inbound next = target.next(in); next != null; next = target.next(in)) {
             if (next instanceof AnyRequest any) {
                 Request request = any.toText();
-                requests.add(request);
+                requests.add(any);
                 target.write(node.apply(request), out);
             } else if (next instanceof Refusal refusal && refusal.reply() != null) {
                 target.write(refusal.reply(), out);
@@ -267,13 +268,15 @@ class ClusterModeTest {
         replies(request -> Reply.notFound(), "GET a", "READONLY", "GET b", "SET c 1", "READWRITE");
         replies(request -> Reply.notFound(), "GET d", "READONLY", "RESET", "GET e");
         assertThat(requests)
-                .extracting(Request::toString)
+                .map(DataRequest.class::cast)
+                .allMatch(request -> request.route().followsRedirects())
+                .extracting(request -> request.toText().toString())
                 .containsExactly(
-                        "CALL --forwarded GET a",
-                        "CALL --forwarded --level=one GET b",
-                        "CALL --forwarded SET c",
-                        "CALL --forwarded GET d",
-                        "CALL --forwarded GET e");
+                        "CALL GET a",
+                        "CALL --level=one GET b",
+                        "CALL SET c",
+                        "CALL GET d",
+                        "CALL GET e");
     }
 
     @Test
@@ -289,6 +292,6 @@ class ClusterModeTest {
                 .isEqualTo(slots("*0"));
         requests.clear();
         replies(mainPortCodec, request -> Reply.ok(), "MGET a b");
-        assertThat(requests).extracting(Request::keyCount).containsExactly(2);
+        assertThat(requests).extracting(request -> request.toText().keyCount()).containsExactly(2);
     }
 }

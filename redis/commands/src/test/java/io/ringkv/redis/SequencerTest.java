@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.actor.Actor;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.request.Action;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
@@ -122,7 +124,7 @@ class SequencerTest {
                         null,
                         null),
                 0);
-        assertThat(sequencer.tryAdmit(eval -> mayUseThem, script, false, false)).isTrue();
+        assertThat(sequencer.tryAdmit(actor(mayUseThem), script, false, false)).isTrue();
         assertThat(tryAdmit(call("SET " + key + " 1"), true, false)).isEqualTo(joins);
     }
 
@@ -136,7 +138,15 @@ class SequencerTest {
     }
 
     private boolean tryAdmit(AnyRequest request, boolean othersInFlight, boolean isStrict) {
-        return sequencer.tryAdmit(eval -> true, request, othersInFlight, isStrict);
+        return sequencer.tryAdmit(actor(true), request, othersInFlight, isStrict);
+    }
+
+    /** Returns an actor that only knows whether scripts may use undeclared keys. */
+    private static Actor actor(boolean mayUseThem) {
+        return (Actor) Proxy.newProxyInstance(
+                Actor.class.getClassLoader(),
+                new Class<?>[] {Actor.class},
+                (proxy, method, arguments) -> mayUseThem);
     }
 
     private static DataRequest put(int database) {

@@ -48,7 +48,7 @@ class TextCodecTest {
             Limits.DEFAULT,
             any -> true,
             () -> 0);
-    private final List<Request> received = new ArrayList<>();
+    private final List<AnyRequest> received = new ArrayList<>();
 
     /** Returns the lines of the replies. */
     private List<String> type(String... lines) {
@@ -57,7 +57,7 @@ class TextCodecTest {
         for (Inbound next = codec.next(in); next != null; next = codec.next(in)) {
             if (next instanceof AnyRequest any) {
                 Request request = any.toText();
-                received.add(request);
+                received.add(any);
                 codec.write(execute(request).withTag(request.tag()), out);
             } else {
                 codec.write(((Refusal) next).reply(), out);
@@ -136,7 +136,7 @@ class TextCodecTest {
     void a_verb_shadows_the_redis_command_of_the_same_name_unless_call_is_used() {
         type("EXISTS a", "CALL EXISTS a", "TOUCH a");
         assertThat(received)
-                .extracting(Request::toString)
+                .extracting(request -> request.toText().toString())
                 .containsExactly("EXISTS a", "CALL EXISTS a", "CALL TOUCH a");
     }
 
@@ -151,11 +151,13 @@ class TextCodecTest {
         assertThat(type("@7 DEL --level=all --request-id=1-a-1 a b", "UNLINK --db=3 a b", "TTL a"))
                 .containsExactly("@7 OK value=0", "OK value=0", "OK value=-2");
         assertThat(received)
-                .extracting(Request::toString)
+                .map(DataRequest.class::cast)
+                .extracting(request ->
+                        request.toText() + " " + request.route().level() + " " + request.id())
                 .containsExactly(
-                        "CALL --level=all --request-id=1-a-1 DEL a",
-                        "CALL --db=3 UNLINK a",
-                        "CALL TTL a");
+                        "CALL DEL a ALL 1-a-1",
+                        "CALL --db=3 UNLINK a QUORUM null",
+                        "CALL TTL a QUORUM null");
     }
 
     @Test
@@ -204,13 +206,15 @@ class TextCodecTest {
         assertThat(received).isEmpty();
 
         type("MULTI", "SELECT 1", "SET --db=1 a 1", "EXEC");
-        assertThat(received).extracting(Request::database).containsExactly(1);
+        assertThat(received).extracting(request -> request.toText().database()).containsExactly(1);
     }
 
     @Test
     void select_also_applies_to_verbs() {
         type("SELECT 2", "GET a", "GET --db=1 a");
-        assertThat(received).extracting(Request::database).containsExactly(2, 1);
+        assertThat(received)
+                .extracting(request -> request.toText().database())
+                .containsExactly(2, 1);
     }
 
     @Test
@@ -230,7 +234,7 @@ class TextCodecTest {
                         "x",
                         "",
                         "ERR FATAL COMMAND_FAILED : ERR the block is not exactly one command in RESP");
-        assertThat(received).extracting(Request::tag).containsExactly("1");
+        assertThat(received).extracting(AnyRequest::tag).containsExactly("1");
     }
 
     @Test
@@ -332,7 +336,7 @@ class TextCodecTest {
         type("MULTI", "SET a 1", "EXEC --request-id=1-a-2");
         assertThat(received)
                 .singleElement()
-                .returns("1-a-2", batch -> batch.option(Option.REQUEST_ID));
+                .returns("1-a-2", batch -> String.valueOf(((DataRequest) batch).id()));
     }
 
     @ParameterizedTest

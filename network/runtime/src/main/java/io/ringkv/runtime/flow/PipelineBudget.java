@@ -7,7 +7,6 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Status;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.RunAction;
-import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.session.PerPrimaryRequests;
 
 import java.util.Arrays;
@@ -77,23 +76,13 @@ final class PipelineBudget {
     }
 
     void arrived(long sequence, AnyRequest request) {
-        long size = request.valueBytes() + argumentBytes(request);
-        add(
-                sequence,
-                (int) Math.min(size, Integer.MAX_VALUE),
-                weightOf(request),
-                request.commandCount());
-    }
-
-    private static long argumentBytes(AnyRequest request) {
-        if (request instanceof Request text) {
-            long size = 0;
-            for (int i = 0; i < text.argumentCount(); i++) {
-                size += text.argumentBytes(i);
-            }
-            return size;
+        long size = request.valueBytes();
+        Request line = request instanceof DataRequest onKeys ? onKeys.line() : (Request) request;
+        for (int i = 0; line != null && i < line.argumentCount(); i++) {
+            size += line.argumentBytes(i);
         }
-        return ((DataRequest) request).action() instanceof VerbAction verb ? verb.key().length : 0;
+        int cost = (int) Math.min(size, Integer.MAX_VALUE);
+        add(sequence, cost, weightOf(request), request.commandCount());
     }
 
     /** The node splits such a write into an operation per key, some hundred at a time. A read takes far less for each. */
@@ -101,7 +90,7 @@ final class PipelineBudget {
         if (!(request instanceof DataRequest split && (split.isSplit() || split.isPerPrimary()))) {
             return request.commandCount();
         }
-        int keys = Math.min(split.keyCount(), PerPrimaryRequests.KEYS_MAX);
+        int keys = Math.min(split.action().keyCount(), PerPrimaryRequests.KEYS_MAX);
         return split.writes() ? keys : 1 + keys / READ_KEYS_PER_REQUEST;
     }
 

@@ -1,8 +1,10 @@
 package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.AnyRequest;
+import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandObserver;
 
@@ -66,7 +68,9 @@ public final class CommandTimes implements CommandObserver {
         part.sequence = sequence;
         part.tookNanos = 0;
         part.commands = request.commandCount();
-        part.trace = request.trace();
+        part.trace = request instanceof DataRequest onKeys
+                ? onKeys.origin().trace()
+                : request.toText().option(Option.TRACE);
     }
 
     /** Whether this request is a part of a command. */

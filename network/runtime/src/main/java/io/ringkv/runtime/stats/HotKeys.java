@@ -81,17 +81,15 @@ public final class HotKeys {
     /** A split command counts for each of its keys, and any other for its first. */
     void sample(long now, DataRequest request) {
         boolean isSplit = request.isSplit() || request.isPerPrimary();
-        int count = isSplit ? request.keyCount() : request.commandCount();
         Action action = request.action();
+        int count = isSplit ? action.keyCount() : request.commandCount();
         for (int i = ThreadLocalRandom.current().nextInt(sampleOneIn);
                 i < count;
                 i += sampleOneIn) {
-            count(
-                    now,
-                    request.database(),
-                    action instanceof RunAction run
-                            ? run.commands().get(i).keys().get(0)
-                            : isSplit ? action.keys().get(i) : action.key());
+            byte[] key = action instanceof RunAction run
+                    ? run.commands().get(i).keys().get(0)
+                    : isSplit ? action.keys().get(i) : action.key();
+            count(now, request.database(), key);
         }
     }
 

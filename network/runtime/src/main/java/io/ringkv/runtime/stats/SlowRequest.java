@@ -65,7 +65,7 @@ record SlowRequest(
                 status,
                 from,
                 "",
-                request.trace(),
+                request.option(Option.TRACE),
                 isInFrame || request.has(Option.FORWARDED) && request.has(Option.EPOCH),
                 request.invocation() instanceof Args args ? shortened(args) : null);
     }

@@ -60,7 +60,7 @@ class RequestTimesTest {
 
     @Test
     void aRequestOfAFrameIsBuiltOnlyIfItIsSlow() {
-        // A GET has no such option, so this one cannot be converted.
+        // A GET has no --since, so this one cannot be converted.
         DataRequest fast = typedGet(
                 "fast", VerbAction.watch(new byte[1], new Version(1, 1)).options());
         times.recordForwarded(LONG_AGO + 1, LONG_AGO, fast, Reply.ok());

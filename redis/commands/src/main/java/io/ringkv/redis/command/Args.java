@@ -50,10 +50,6 @@ public final class Args implements Invocation {
     }
 
     /** Returns the database of the parts of a batch that follow this one. */
-    public static int databaseAfter(Request part, int current) {
-        return part.invocation() instanceof Args args ? args.databaseAfter(current) : current;
-    }
-
     public int databaseAfter(int current) {
         int selected = selectedDatabase();
         return selected < 0 ? current : selected;

@@ -37,7 +37,7 @@ public record ScriptCall(
     }
 
     /**
-     * Returns the call of an {@code EVAL} request. That of an admitted request is parsed already.
+     * Returns the call of an {@code EVAL} request.
      *
      * @throws IllegalArgumentException if the block is malformed
      */

@@ -12,24 +12,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request that reads or writes keys. Its client's connection builds it, and it reaches its primary in this form.
  *
- * @param tag that of the reply on the client's connection; it is not forwarded
+ * @param line what a client of the text protocol has sent, for its tag and for an actor without data; otherwise null
  */
 public record DataRequest(
-        Action action, Route route, Origin origin, @Nullable String tag) implements KeyRequest {
+        Action action, Route route, Origin origin, @Nullable Request line) implements KeyRequest {
+    /** No other request of a session has a tag, so this one tells chunks from the replies to later commands. */
+    public static final String CHUNK_TAG = "chunk";
+
     public DataRequest(Action action, Route route, Origin origin) {
         this(action, route, origin, null);
     }
 
     public DataRequest with(Action other) {
-        return new DataRequest(other, route, origin, tag);
+        return new DataRequest(other, route, origin);
     }
 
     public DataRequest with(Route.Scope scope) {
-        return new DataRequest(action, route.with(scope), origin, tag);
+        return new DataRequest(action, route.with(scope), origin);
     }
 
     public DataRequest with(Origin other) {
-        return new DataRequest(action, route, other, tag);
+        return new DataRequest(action, route, other);
     }
 
     public DataRequest with(Deduplication deduplication) {
@@ -39,7 +42,7 @@ public record DataRequest(
     public DataRequest withOrder(boolean isOrdered) {
         return isOrdered == isOrdered()
                 ? this
-                : new DataRequest(action, route.withOrder(isOrdered), origin, tag);
+                : new DataRequest(action, route.withOrder(isOrdered), origin, line);
     }
 
     /** See {@link Route#isOrdered}. */
@@ -119,8 +122,8 @@ public record DataRequest(
     }
 
     @Override
-    public @Nullable String trace() {
-        return origin.trace();
+    public @Nullable String tag() {
+        return line != null ? line.tag() : readsChunk() ? CHUNK_TAG : null;
     }
 
     @Override
@@ -144,11 +147,6 @@ public record DataRequest(
     }
 
     @Override
-    public int keyCount() {
-        return action.keyCount();
-    }
-
-    @Override
     public int commandCount() {
         return action instanceof RunAction run ? run.commands().size() : 1;
     }
@@ -160,6 +158,6 @@ public record DataRequest(
 
     @Override
     public Request toText() {
-        return TextRequests.of(this);
+        return line == null ? TextRequests.of(this) : line;
     }
 }

@@ -5,7 +5,6 @@ import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
-import io.ringkv.protocol.Verb;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandTable;
@@ -27,9 +26,6 @@ import java.util.function.Consumer;
 
 /** One command of a client as a {@link SessionHandler} sees it: the arguments, the connection, and the ways to reply. */
 public final class Call {
-    private static final Request RESP3_OPTIONS =
-            Request.builder(Verb.CALL).option(Option.RESP, 3).build();
-
     private final Args args;
     private final Session session;
 
@@ -155,7 +151,7 @@ public final class Call {
     /** Returns the request with which this node, and not a primary, executes the command. */
     public Request toNode() {
         Request call = Request.call(args);
-        return client().resp3() ? call.withOptionsOf(RESP3_OPTIONS) : call;
+        return client().resp3() ? call.toBuilder().option(Option.RESP, 3).build() : call;
     }
 
     /** Returns a handler that calls the writer once with the replies to all these requests, unless one is an error. */

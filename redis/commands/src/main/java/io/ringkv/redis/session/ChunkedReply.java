@@ -11,9 +11,6 @@ import io.ringkv.redis.wire.RespWriter;
  * each chunk when the client has read the previous one.
  */
 final class ChunkedReply implements ReplyHandler {
-    /** No other request of a session has a tag, so this one tells chunks from the replies to later commands. */
-    static final String TAG = "chunk";
-
     private final DataRequest request;
     private final Session session;
     private boolean hasOutput;
@@ -50,7 +47,6 @@ final class ChunkedReply implements ReplyHandler {
         return new DataRequest(
                 new CommandAction(command.args(), command.resp3(), cursor),
                 request.route().withOrder(false).with(Route.Scope.SLOT),
-                request.origin(),
-                TAG);
+                request.origin());
     }
 }

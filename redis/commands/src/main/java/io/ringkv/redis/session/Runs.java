@@ -5,18 +5,12 @@ import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.RunAction;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** Collects the consecutive data commands of one connection in a {@link RunAction}. */
 final class Runs {
     private static final int BYTES_MAX = 64 << 10;
-
-    /** A common depth of pipelines. */
-    private static final int INITIAL_CAPACITY = 16;
 
     /**
      * What has made the node split a run, such as an error, a slow command or spread slots, probably affects the next ones too. So this
@@ -27,10 +21,9 @@ final class Runs {
     private final ClientState client;
     private int commandsAlone;
 
-    // The open run. It gets its list with the second command, which most clients never send.
-    private @Nullable Args first;
-    private @Nullable List<Args> commands;
-    private int commandsLeft;
+    // The open run
+    private List<Args> commands = new ArrayList<>(0);
+    private int commandsMax;
     private int keyCount;
     private long bytes;
 
@@ -50,39 +43,31 @@ final class Runs {
     }
 
     boolean isOpen() {
-        return first != null;
+        return !commands.isEmpty();
     }
 
     /** Adds a command to the open run, or opens one. Returns whether there is room for another. */
     boolean add(Args command) {
-        if (first == null) {
-            first = command;
+        if (commands.isEmpty()) {
             commandsAlone = Math.max(0, commandsAlone - 1);
-            commandsLeft = commandsAlone > 0 ? 1 : client.runCommandsMax();
+            commandsMax = commandsAlone > 0 ? 1 : client.runCommandsMax();
             keyCount = 0;
             bytes = 0;
-        } else {
-            if (commands == null) {
-                commands = new ArrayList<>(INITIAL_CAPACITY);
-                commands.add(first);
-            }
-            commands.add(command);
         }
-        commandsLeft--;
+        commands.add(command);
         keyCount += command.keys().size();
         bytes += command.size();
-        return commandsLeft > 0 && keyCount < RunAction.KEYS_MAX && bytes < BYTES_MAX;
+        return commands.size() < commandsMax && keyCount < RunAction.KEYS_MAX && bytes < BYTES_MAX;
     }
 
     /** Returns the request for the open run, or for its only command. The client's settings must not have changed meanwhile. */
     DataRequest close() {
-        DataRequest request = commands == null
-                ? RunAction.requestOf(
-                        Objects.requireNonNull(first), client.database(), client.resp3())
-                : new RunAction(commands, client.database(), client.resp3()).toRequest();
-        first = null;
-        commands = null;
-        return request;
+        if (commands.size() == 1) {
+            return RunAction.requestOf(commands.remove(0), client.database(), client.resp3());
+        }
+        RunAction run = new RunAction(commands, client.database(), client.resp3());
+        commands = new ArrayList<>(commands.size());
+        return run.toRequest();
     }
 
     void wasSplit(RunAction run) {

@@ -460,7 +460,7 @@ public final class Session {
         if (!awaitsChunk) {
             return accept(reply, out);
         }
-        if (!ChunkedReply.TAG.equals(reply.tag())) {
+        if (!DataRequest.CHUNK_TAG.equals(reply.tag())) {
             defer(reply);
             return false;
         }

@@ -79,8 +79,7 @@ class KvChangeTest extends InProcessKv {
 
     @Test
     void expireAndPersistExitWith1WhereThereIsNoKey() throws IOException {
-        assertThat(sentRequests("expire", "k", "30m").get(0).option(Option.TTL))
-                .isEqualTo("1800000ms");
+        assertThat(sentRequests("expire", "k", "30m").get(0).option(Option.TTL)).isEqualTo("30m");
         assertThat(sentRequests("persist", "k").get(0).verb()).isEqualTo(Verb.PERSIST);
         assertThat(kvAgainst(request -> Reply.notFound(), "expire", "k", "30m")).isEqualTo(1);
         assertThat(kvAgainst(request -> Reply.notFound(), "persist", "k")).isEqualTo(1);
@@ -100,7 +99,7 @@ class KvChangeTest extends InProcessKv {
     @Test
     void aTimeToLiveNeedsItsUnit() throws IOException {
         assertThat(sentRequests("put", "k", "v", "--ttl", "30s").get(0).option(Option.TTL))
-                .isEqualTo("30000ms");
+                .isEqualTo("30s");
         for (String time : new String[] {"30", "0s", "soon", "2562048h"}) {
             assertThat(kv("put", "--ttl", time, "k", "v")).isEqualTo(ExitCode.USAGE);
             assertThat(kv("expire", "k", time)).isEqualTo(ExitCode.USAGE);
@@ -117,7 +116,7 @@ class KvChangeTest extends InProcessKv {
         List<Request> requests = sentRequests();
         assertThat(requests)
                 .extracting(request -> request.option(Option.TTL))
-                .containsExactly("30000ms", null, null, null);
+                .containsExactly("30s", null, null, null);
         assertThat(requests)
                 .extracting(request -> request.option(Option.BY))
                 .containsExactly(null, null, "5", null);
