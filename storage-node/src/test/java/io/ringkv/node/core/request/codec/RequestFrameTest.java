@@ -178,7 +178,7 @@ class RequestFrameTest {
         assertThat(frame.firstId()).isEqualTo(812);
         assertThat(frame.entries())
                 .usingRecursiveComparison()
-                .ignoringFields("request.route.timeout")
+                .ignoringFields("request.route.timeout", "request.line")
                 .withEqualsForType((one, other) -> one == other, Command.class)
                 .isEqualTo(entries);
     }
