@@ -10,6 +10,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
+import io.ringkv.simulation.settings.Layout;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
 
@@ -31,8 +32,10 @@ class RedisRepliesScenarioTest {
     private static final List<String> KEYS =
             IntStream.range(0, 20).mapToObj(i -> "key" + i).toList();
 
-    private final Script script = new Script(SimSettings.quiet(7, Rules.ALL).sized(5, 3));
-    private final List<SimHost> nodes = script.cluster().nodes();
+    private static final SimSettings SETTINGS = SimSettings.quiet(7, Rules.ALL).sized(5, 3);
+
+    private Script script = new Script(SETTINGS);
+    private List<SimHost> nodes = script.cluster().nodes();
 
     /** Sends one command through the codec of a node's Redis port. */
     private String redis(SimHost node, String command) {
@@ -61,6 +64,8 @@ class RedisRepliesScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 4})
     void a_multi_key_command_is_reported_as_rejected_only_if_it_changed_no_key(int pausedCount) {
+        script = new Script(SETTINGS.layout(Layout.RELAXED));
+        nodes = script.cluster().nodes();
         List<String> commands = List.of("MSET" + pairs("new"), "DEL " + String.join(" ", KEYS));
         List<SimHost> paused = nodes.subList(5 - pausedCount, 5);
         for (String command : commands) {
