@@ -179,20 +179,24 @@ final class Cleaner {
     private void copyRows(Segment from, BatchReader batches, int length) {
         byte[] batchData = batches.data();
         int batch = batches.batch();
-        int record = batch + Records.BATCH_HEADER_BYTES;
         int prefetched = 0;
-        while (record < batch + length) {
+        for (int record = batch + Records.BATCH_HEADER_BYTES, size;
+                record < batch + length;
+                record += size) {
+            size = Records.size(batchData, record);
+            long offset = batches.offset() + record - batch;
+            if (!from.mayBeLive(offset)) {
+                continue;
+            }
             if (record >= prefetched) {
                 prefetched = logState.prefetch.from(batchData, record, batch + length, false);
             }
-            int size = Records.size(batchData, record);
-            long location = RowLocation.of(from.handle, batches.offset() + record - batch, size);
+            long location = RowLocation.of(from.handle, offset, size);
             if ((Records.changes(batchData, record) & Records.PUT) != 0
                     && Records.space(batchData, record) != SlotRows.SPACE
                     && logState.index.get(key.set(batchData, record)) == location) {
                 add(batchData, record, size, location);
             }
-            record += size;
         }
     }
 

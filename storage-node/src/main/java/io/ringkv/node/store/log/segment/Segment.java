@@ -4,6 +4,11 @@ import java.util.Locale;
 
 /** One file of rows. Except for the file itself, only the writer thread uses it. */
 public final class Segment {
+    private static final int BLOCK_SHIFT = 12;
+
+    /** Covers the segments of a small store. A large one is compacted before its segments get sparse. */
+    private static final int COUNTED_BLOCKS = 4_096;
+
     public final int handle;
     public final int number;
     public final LogFile file;
@@ -13,6 +18,9 @@ public final class Segment {
 
     /** The bytes of the live rows, each of which is the newest row of its key. */
     public long liveBytes;
+
+    /** For each of the first blocks, the number of live rows that start in it. */
+    private final short[] liveRows = new short[COUNTED_BLOCKS];
 
     /** Whether nothing more is written to it. */
     public volatile boolean sealed;
@@ -35,6 +43,21 @@ public final class Segment {
         this.handle = handle;
         this.number = number;
         this.file = file;
+    }
+
+    /** @param sign 1 for a row that becomes live, and -1 for one that dies */
+    void countLive(long location, int sign) {
+        liveBytes += (long) sign * RowLocation.size(location);
+        long block = RowLocation.offset(location) >>> BLOCK_SHIFT;
+        if (block < COUNTED_BLOCKS) {
+            liveRows[(int) block] += (short) sign;
+        }
+    }
+
+    /** Returns false if the row at this offset is known to be dead, which saves a lookup in the index. */
+    public boolean mayBeLive(long offset) {
+        long block = offset >>> BLOCK_SHIFT;
+        return block >= COUNTED_BLOCKS || liveRows[(int) block] > 0;
     }
 
     void emptied(int saves, long cursors) {

@@ -104,16 +104,14 @@ public final class Segments {
 
     /** Counts a row as live: it is the newest row of its key. */
     public void addLive(long location) {
-        int size = RowLocation.size(location);
-        of(location).liveBytes += size;
-        liveBytes += size;
+        of(location).countLive(location, 1);
+        liveBytes += RowLocation.size(location);
     }
 
     /** Counts a row as dead: it was overwritten, deleted or moved. */
     public void removeLive(long location) {
-        int size = RowLocation.size(location);
-        of(location).liveBytes -= size;
-        liveBytes -= size;
+        of(location).countLive(location, -1);
+        liveBytes -= RowLocation.size(location);
     }
 
     /** Returns the bytes of the emptied segments. */
