@@ -35,6 +35,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "buffer",
                             "script",
                             "read",
+                            "append",
                             "write",
                             "maintenance",
                             "serving"),

@@ -317,18 +317,27 @@ class CollectionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"COPY k c", "RENAME k c", "EXPIRE k 9", "DEL k", "SET k v"})
-    void a_command_that_needs_the_row_of_an_open_collection_ends_its_group(String command)
-            throws RespException {
-        MapServer grouped = new MapServer();
-        grouped.run("RPUSH k a");
-        Keyspace keys = Keyspace.forGroup(grouped.keys);
+    void a_command_in_a_shared_keyspace_sees_the_collection_that_another_has_left_open(
+            String command) throws RespException {
+        MapServer alone = new MapServer();
+        MapServer sharing = new MapServer();
+        for (String line : List.of("RPUSH k a", "RPUSH k b", command)) {
+            alone.run(line);
+        }
+        sharing.run("RPUSH k a");
+        Keyspace keys = Keyspace.shared(sharing.keys);
         CommandExecutor executor = new CommandExecutor(Limits.DEFAULT);
-        Args push = RedisCommands.TABLE.parse(MapKeyStore.words("RPUSH k b"));
-        Args next = RedisCommands.TABLE.parse(MapKeyStore.words(command));
 
         executor.beginOutput(false);
-        assertThat(executor.tryAppend(push, keys, 1_000)).isTrue();
-        assertThat(executor.tryAppend(next, keys, 1_000)).isFalse();
+        for (String line : List.of("RPUSH k b", command)) {
+            Args args = RedisCommands.TABLE.parse(MapKeyStore.words(line));
+            assertThat(executor.tryAppend(args, keys, 1_000)).isTrue();
+        }
+        keys.flush();
+
+        for (String probe : List.of("LRANGE k 0 -1", "LRANGE c 0 -1", "TTL k", "GET k")) {
+            assertThat(sharing.run(probe)).isEqualTo(alone.run(probe));
+        }
     }
 
     @Test

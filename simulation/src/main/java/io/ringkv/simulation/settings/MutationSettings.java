@@ -27,10 +27,10 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
     /** The other rules are those of slots with different primaries. */
     private static Layout layoutFor(Rule rule) {
         return switch (rule) {
-            case O3, O4, O5, O6, O7, O8, S1, S2, S3, S4, S5, S6, S7, S8, S9 -> Layout.COLOCATED;
+            case G8, O3, O4, O5, O6, O7, O8, S1, S2, S3, S4, S5, S6, S7, S8, S9 -> Layout.COLOCATED;
             // Only relaxed lets one pipeline have requests in flight to several slots, and splits
             // reads.
-            case R3, R4, R6, X10 -> Layout.RELAXED;
+            case G9, R3, R4, R6, X10 -> Layout.RELAXED;
             default -> Layout.SPREAD;
         };
     }
@@ -67,7 +67,7 @@ public record MutationSettings(SimSettings drawn, SplittableRandom random) {
             // Partitions close no client's connection, so every lost job or message counts.
             case K2, K3, K5, P1, P3, P4, X6 -> onThreeNodes(Fault.CUT, Fault.APART);
             // These are races between messages. Faults of nodes would leave fewer of them.
-            case K4, N3, X11 -> onThreeNodes(Fault.LEADER);
+            case G8, G9, K4, N3, X11 -> onThreeNodes(Fault.LEADER);
             // A restarted primary must still be reconciling its index.
             case N1 -> overlapping(onThreeNodes(Fault.CRASH));
             // A replaced primary must still answer for its slots.

@@ -52,11 +52,15 @@ class SeedsTest {
      * Seeds cut the power only where every write is synced, and there X4 changes nothing. X1 and X2 need a lock that is
      * lost between two steps of one batch, and G3 needs three faults in one order, the last within a slot transfer. R2
      * and R5 need two faults within one request, R6 and O5 a conflicting write during its retry, and O8 two lost runs that start in one slot. S1 and S7 to S9
-     * need a failure just while the consistency group refuses a record, starts a term, closes or catches up. All are too rare.
+     * need a failure just while the consistency group refuses a record, starts a term, closes or catches up. G8 and G9 need two requests on one
+     * key in one batch. All are too rare.
      */
     @ParameterizedTest
     @EnumSource(
-            names = {"G3", "R2", "R5", "R6", "O5", "O8", "X1", "X2", "X4", "S1", "S7", "S8", "S9"},
+            names = {
+                "G3", "G8", "G9", "R2", "R5", "R6", "O5", "O8", "X1", "X2", "X4", "S1", "S7", "S8",
+                "S9"
+            },
             mode = EnumSource.Mode.EXCLUDE)
     @Tag("long")
     void random_seeds_find_a_violation_for_each_disabled_rule(Rule rule) {

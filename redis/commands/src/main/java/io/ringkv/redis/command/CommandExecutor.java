@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** Executes commands, whether they come alone, in a transaction or from a script. It reuses a buffer, so each thread needs its own. */
 public final class CommandExecutor {
@@ -44,41 +45,42 @@ public final class CommandExecutor {
 
     /** Executes a command of an operation, and returns its reply in RESP. */
     public byte[] execute(Args args, KeyStore store, boolean resp3) {
-        return execute(args, false, store, resp3);
+        return execute(args, new Keyspace(store), resp3);
     }
 
-    byte[] execute(Args args, boolean inScript, KeyStore store, boolean resp3) {
+    /** Like {@link #execute(Args, KeyStore, boolean)}, in a keyspace that may be {@linkplain Keyspace#shared shared}. */
+    public byte[] execute(Args args, Keyspace keys, boolean resp3) {
+        return execute(args, false, keys, resp3);
+    }
+
+    byte[] execute(Args args, boolean inScript, Keyspace keys, boolean resp3) {
         boolean unused = run(
                 args,
                 KeylessCommands.handlerOf(args.command(), cursors, inScript),
-                new Keyspace(store, args.command().event(), false),
+                keys,
                 resp3,
                 limits.commandBytesMax());
-        return takeReply(store);
+        return chunks.isEmpty() ? takeBuffer() : join(takeChunks(), keys::requireMemory);
     }
 
-    /** Starts the output of commands that share a {@linkplain Keyspace#forGroup keyspace}. */
+    /** Starts the output of commands that share a {@linkplain Keyspace#shared keyspace}. */
     public void beginOutput(boolean resp3) {
         writer.to(buffer.clear(), resp3);
     }
 
     /**
-     * Executes a command, and appends its reply to the output. Returns false if it fails, must start another group, or makes the output
+     * Executes a command, and appends its reply to the output. Returns false if it fails, or makes the output
      * longer than the limit. The keyspace and the store must then be discarded.
      */
     public boolean tryAppend(Args args, Keyspace keys, int outputBytesMax) {
-        try {
-            return run(
-                    args,
-                    args.command().handler(),
-                    keys,
-                    keys.nowMs(),
-                    writer,
-                    limits,
-                    (long) outputBytesMax - writer.position());
-        } catch (Keyspace.StaleRowException e) {
-            return false;
-        }
+        return run(
+                args,
+                args.command().handler(),
+                keys,
+                keys.nowMs(),
+                writer,
+                limits,
+                (long) outputBytesMax - writer.position());
     }
 
     public byte[] takeOutput() {
@@ -135,14 +137,10 @@ public final class CommandExecutor {
         return all;
     }
 
-    private byte[] takeReply(KeyStore store) {
-        return chunks.isEmpty() ? takeBuffer() : join(takeChunks(), store);
-    }
-
     /** Returns a reply in one piece. */
-    public static byte[] join(List<byte[]> chunks, KeyStore store) {
+    public static byte[] join(List<byte[]> chunks, LongConsumer requireMemory) {
         int bytes = chunks.stream().mapToInt(chunk -> chunk.length).sum();
-        store.requireMemory(2L * bytes);
+        requireMemory.accept(2L * bytes);
         ByteBuffer joined = ByteBuffer.allocate(bytes);
         chunks.forEach(joined::put);
         return joined.array();
@@ -182,6 +180,7 @@ public final class CommandExecutor {
         try {
             if (handler instanceof Handler.Data function && keys != null) {
                 args.validateKeys(limits);
+                keys.begin(args.command());
                 function.run(args, keys, out);
                 keys.commit();
             } else if (handler instanceof Handler.Local function) {
@@ -195,6 +194,12 @@ public final class CommandExecutor {
             error = "ERR " + e.getMessage();
         } catch (RespWriter.ReplyTooLargeException e) {
             error = replyTooLarge(limits);
+        } catch (Keyspace.StaleRowException e) {
+            // No client sees this, because the command runs again with a keyspace of its own.
+            error = "ERR the command needs a keyspace of its own";
+        }
+        if (error != null && keys != null) {
+            keys.markFailed();
         }
         if (error != null) {
             out.truncate(start);

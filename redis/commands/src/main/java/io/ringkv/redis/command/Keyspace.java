@@ -57,7 +57,7 @@ public final class Keyspace {
             boolean replaces,
             Supplier<@Nullable FieldExpiry> fieldExpiry) {}
 
-    /** Stops a command that needs a row which its group has not written yet. */
+    /** Fails a command that needs a row which the earlier ones have not written yet. */
     static final class StaleRowException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -75,28 +75,48 @@ public final class Keyspace {
     /** The buffer of each slot in a cross-slot transaction. */
     private @Nullable Map<PageStore, PageBuffer> pagesBySlot;
 
-    private String event;
+    private @Nullable Command command;
+    private boolean hasFailed;
 
-    /** Whether earlier commands of the group have left collections open, whose rows are therefore out of date. */
+    /** The keyspace notification for the values that are written; empty for none. */
+    private String event = "";
+
+    /** Whether earlier commands have left collections open, whose rows are therefore out of date. */
     private boolean hasStaleRows;
 
     /** Whether this command has used a value other than by opening it as a collection. */
     private boolean hasUsedRows;
 
     public Keyspace(KeyStore store) {
-        this(store, "", false);
+        this(store, false);
     }
 
     /** For commands that are stored together, without notifications. The caller must {@link #flush} after the last one. */
-    public static Keyspace forGroup(KeyStore store) {
-        return new Keyspace(store, "", true);
+    public static Keyspace shared(KeyStore store) {
+        return new Keyspace(store, true);
     }
 
-    /** @param event the keyspace notification for the values that are written; empty for none */
-    Keyspace(KeyStore store, String event, boolean isShared) {
+    private Keyspace(KeyStore store, boolean isShared) {
         this.isShared = isShared;
         this.store = store;
-        this.event = event;
+    }
+
+    void begin(Command next) {
+        // Another command, such as EXPIRE, may need the rows of the open collections.
+        if (hasStaleRows && !next.equals(command)) {
+            closeCollections();
+        }
+        command = next;
+        event = next.event();
+    }
+
+    void markFailed() {
+        hasFailed = true;
+    }
+
+    /** Whether a command has failed, and may have left some of its changes here. They must not be flushed. */
+    public boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Replaces the keyspace notification of the command's declaration. */
@@ -541,7 +561,7 @@ public final class Keyspace {
         return head;
     }
 
-    /** Ends a command that has succeeded. A group leaves its pages in the buffer, and if possible its collections open. */
+    /** Ends a command that has succeeded. A shared keyspace leaves its pages in the buffer, and if possible its collections open. */
     public void commit() {
         if (!isShared) {
             flush();
@@ -558,11 +578,10 @@ public final class Keyspace {
             return false;
         }
         for (Opened collection : opened.values()) {
-            Row row = store.find(collection.key);
-            if (row == null
+            // Deadlines decide whether a hash exists, and finding them may fail on a damaged page.
+            if (!exists(collection.key)
                     || collection.head.isEmpty()
-                    || row.fieldExpiry() != null
-                            && new HashValue(collection.head, fieldsNowMs(row)).size() == 0) {
+                    || collection.fieldExpiry.get() != null) {
                 return false;
             }
         }
@@ -582,7 +601,7 @@ public final class Keyspace {
     }
 
     /** Writes the heads of the changed collections. */
-    public void closeCollections() {
+    private void closeCollections() {
         for (Opened collection : opened.values()) {
             if (collection.head.isChanged()) {
                 write(collection);

@@ -87,7 +87,7 @@ public final class ScriptExecutor {
             node.onCall(Slots.databaseOf(keys.slot()), args);
             return isQuery(args.command())
                     ? node.query(args, resp3)
-                    : executor.execute(args, true, keys, resp3);
+                    : executor.execute(args, true, new Keyspace(keys), resp3);
         } catch (RespException e) {
             return executor.error(e.error());
         }

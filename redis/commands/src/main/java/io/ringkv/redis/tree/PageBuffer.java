@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Queue;
 
 /**
- * The pages that one command, or one group of commands, has read and changed. No change reaches the store before
+ * The pages that the commands of one keyspace have read and changed. No change reaches the store before
  * {@link #flush}, so discarding the buffer undoes them.
  */
 public final class PageBuffer {

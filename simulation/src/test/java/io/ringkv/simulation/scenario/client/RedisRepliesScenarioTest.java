@@ -127,7 +127,7 @@ class RedisRepliesScenarioTest {
         var forwarded = script.begin(primary, put.build());
         RedisClient client = script.redis(primary);
         for (int i = 0; i < 130; i++) {
-            client.send("SET k", Integer.toString(i % 10).repeat(10_000));
+            client.send("SET {k}" + i, Integer.toString(i % 10).repeat(10_000));
         }
         script.waitFor("the replies", () -> client.received().size() == 130);
         slow.resume();

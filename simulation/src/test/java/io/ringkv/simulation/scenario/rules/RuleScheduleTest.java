@@ -110,6 +110,8 @@ class RuleScheduleTest {
             case P1 -> MessagingSchedules.aSubscriptionIsSlowToReachAnotherNode(fixture);
             case P3 -> MessagingSchedules.theAcknowledgementOfAMessageIsLost(fixture);
             case P4 -> MessagingSchedules.aScriptPublishesAndIsNeverCommitted(fixture);
+            case G8 -> SharingSchedules.aRunFailsAfterTheWriteOfAnotherClient(fixture.script);
+            case G9 -> SharingSchedules.aReadFollowsAWriteOfItsPipeline(fixture.script);
             case G7 -> MultiKeySchedules.aWatchedKeyChanges(fixture);
             case X1 -> new TransactionSchedules(fixture.script).aLockExpiresBeforeTheIntent();
             case X2 -> new TransactionSchedules(fixture.script).aKeyThatWasOnlyReadChanges();
@@ -165,7 +167,10 @@ class RuleScheduleTest {
         if (rule == Rule.X4 || rule == Rule.DOUBT) {
             return Script.unsynced(quiet);
         }
-        if (rule == Rule.X10) {
+        if (rule == Rule.G8) {
+            return quiet.layout(Layout.COLOCATED);
+        }
+        if (rule == Rule.G9 || rule == Rule.X10) {
             return quiet.layout(Layout.RELAXED);
         }
         if (rule == Rule.G6) {

@@ -33,6 +33,8 @@ public enum Rule {
     G5("the request id of a multi-key operation is stored with its rows"),
     G6("values that have expired when a multi-key operation happens are deleted with it"),
     G7("a watched key is compared with the log position that its client has seen"),
+    G8("an operation that fails leaves nothing in an evaluation that it has shared"),
+    G9("an evaluation that is open is committed before another one starts"),
     C1("a head is deleted or replaced together with a garbage list for its pages"),
     C2("pages that are appended before their head have a garbage list until the head is written"),
     C3("a primary applies the deferred rows of its slot before it serves a request"),

@@ -5,7 +5,8 @@
  *   <li>{@code buffer}: the rows that an operation has read and written, before anything is committed
  *   <li>{@code script}: the engine for Redis commands and Lua scripts, and the script cache
  *   <li>{@code read}: read confirmation and leases
- *   <li>{@code write}: evaluates writes, and appends them to the slot's log
+ *   <li>{@code append}: appends entries to a slot's log, and streams them to the followers
+ *   <li>{@code write}: evaluates and commits the operations of a primary, reads too
  *   <li>{@code maintenance}: expiry, eviction, and freeing space
  *   <li>{@code serving}: admits, routes, forwards and retries requests
  * </ol>

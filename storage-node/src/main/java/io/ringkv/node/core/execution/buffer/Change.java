@@ -89,18 +89,6 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
                 : change.withOldValue(live.value());
     }
 
-    /** Whether the verb reads or writes pages, so that only {@link VerbExecutor} can execute it. */
-    public static boolean needsPages(VerbAction request, @Nullable Row row, StringLimits limits) {
-        boolean isPaged = row != null && row.holdsPagedString();
-        return isPaged && request.options().returnsOldValue()
-                || switch (request.verb()) {
-                    case PUT -> limits.pagesWhole(request.operand());
-                    case APPEND -> isPaged || limits.pagesEdited(lengthAfterAppend(request, row));
-                    case EXPIRE -> row != null && limits.pagesOnExpire(row);
-                    default -> false;
-                };
-    }
-
     /** Returns the reply once the write has its version. */
     public Reply replyWithVersion(Version version) {
         return reply.with("v", version);
@@ -222,7 +210,7 @@ public record Change(Effect effect, byte[] value, long expiryMs, Reply reply) {
         }
         int length = (int) lengthAfterAppend(request, live);
         Reply reply = WRITTEN.with("bytes", length);
-        if (needsPages(request, live, limits)) {
+        if (live != null && live.holdsPagedString() || limits.pagesEdited(length)) {
             return new Change(Effect.WRITES_PART, text, expiryOf(live), reply);
         }
         byte[] value = Arrays.copyOf(live == null ? NO_VALUE : live.value(), length);

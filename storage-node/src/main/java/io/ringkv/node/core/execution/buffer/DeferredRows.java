@@ -34,9 +34,9 @@ public record DeferredRows(PageId last, int pages) {
 
     /** Adds pages with these rows to an operation. */
     static DeferredRows pack(
-            List<OperationRows.Written> rows, int rowsPerPage, OperationPages into) {
+            List<? extends OperationRows.Written> rows, int rowsPerPage, OperationPages into) {
         ByteBuf page = Unpooled.buffer();
-        Iterator<OperationRows.Written> all = rows.iterator();
+        Iterator<? extends OperationRows.Written> all = rows.iterator();
         PageId id;
         int count = 0;
         do {

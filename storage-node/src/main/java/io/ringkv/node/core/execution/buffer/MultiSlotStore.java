@@ -55,27 +55,32 @@ public abstract class MultiSlotStore implements OperationStore {
 
     @Override
     public @Nullable Row find(byte[] key) {
-        return pagesOf(key).find(key);
+        return rowsOf(key).find(key);
     }
 
     @Override
     public @Nullable Row findMetadata(byte[] key) {
-        return pagesOf(key).findMetadata(key);
+        return rowsOf(key).findMetadata(key);
     }
 
     @Override
     public void put(byte[] key, StoredValue value, long expiryMs) {
-        pagesOf(key).put(key, value, expiryMs);
+        rowsOf(key).put(key, value, expiryMs);
     }
 
     @Override
     public void update(byte[] key, StoredValue value, long expiryMs) {
-        pagesOf(key).update(key, value, expiryMs);
+        rowsOf(key).update(key, value, expiryMs);
     }
 
     @Override
     public void delete(byte[] key, boolean freesPages) {
-        pagesOf(key).delete(key, freesPages);
+        rowsOf(key).delete(key, freesPages);
+    }
+
+    @Override
+    public OperationRows firstRows() {
+        return first.rows();
     }
 
     @Override

@@ -97,7 +97,8 @@ public final class OperationMessages {
     }
 
     /** Returns all messages, after the notifications about the keys that have expired or are new. */
-    public List<Message> afterEventsOf(List<OperationRows.Written> written, int slot, long nowMs) {
+    public List<Message> afterEventsOf(
+            List<? extends OperationRows.Written> written, int slot, long nowMs) {
         if (!publishesEvents()) {
             return messages;
         }
@@ -126,9 +127,5 @@ public final class OperationMessages {
 
     public List<Message> all() {
         return messages;
-    }
-
-    Audience audience() {
-        return audience;
     }
 }

@@ -7,6 +7,7 @@ import io.ringkv.model.record.StoredValue;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.KeyUsage;
 
@@ -36,14 +37,18 @@ public final class OperationRows {
     /** Most operations use a few keys of a slot, which a linear search finds faster than a map is built. */
     private static final int UNINDEXED_ENTRIES_MAX = 8;
 
-    /**
-     * A key that the operation has written.
-     *
-     * @param before the row that the new one replaces, without its value; null if the key had none
-     */
-    public record Written(Key key, @Nullable Row before, Row row) {}
+    /** A key that the operation has written. */
+    public interface Written {
+        Key key();
 
-    private static final class Entry {
+        /** Returns the row that the new one replaces, without its value; null if the key had none. */
+        @Nullable
+        Row before();
+
+        Row row();
+    }
+
+    private static final class Entry implements Written {
         final Key key;
 
         @Nullable
@@ -54,6 +59,9 @@ public final class OperationRows {
 
         @Nullable
         Version position;
+
+        @Nullable
+        Entry next;
 
         boolean isExpiryRecorded;
 
@@ -66,8 +74,19 @@ public final class OperationRows {
             this.current = before;
         }
 
-        Written toWritten() {
-            return new Written(key, before, Objects.requireNonNull(current));
+        @Override
+        public Key key() {
+            return key;
+        }
+
+        @Override
+        public @Nullable Row before() {
+            return before;
+        }
+
+        @Override
+        public Row row() {
+            return Objects.requireNonNull(current);
         }
     }
 
@@ -76,14 +95,20 @@ public final class OperationRows {
     private final long nowMs;
     private final OperationLimits limits;
 
-    private final OperationMessages messages;
-    private final List<Entry> entries = new ArrayList<>(2);
-    private final List<Entry> written = new ArrayList<>(2);
+    private final Audience audience;
+    private final List<Entry> written = new ArrayList<>(1);
+
+    // All keys that have been used, as a linked list
+    private @Nullable Entry first;
+    private @Nullable Entry last;
+    private int entryCount;
+
     private @Nullable Map<Key, Entry> index;
     private @Nullable OperationPages pages;
+    private @Nullable OperationMessages messages;
 
     /** Keys that were written without being read, so that their old rows have not been loaded yet. */
-    private final List<Entry> blindWrite = new ArrayList<>();
+    private List<Entry> blindWrites = List.of();
 
     private @Nullable Key lastKey;
     private long highestSequenceRead;
@@ -92,6 +117,8 @@ public final class OperationRows {
     private long bytesRead;
     private long peakBytes;
     private boolean isFull;
+    private boolean isForSingleVerb;
+    private @Nullable RequestId requestId;
 
     /** @param nowMs the single timestamp at which the whole operation takes effect (rule G6) */
     public OperationRows(
@@ -100,7 +127,7 @@ public final class OperationRows {
             long nowMs,
             OperationLimits limits,
             Audience audience) {
-        this.messages = new OperationMessages(audience, position.slot());
+        this.audience = audience;
         this.rows = rows;
         this.position = position;
         this.nowMs = nowMs;
@@ -121,8 +148,29 @@ public final class OperationRows {
         return limits;
     }
 
+    Audience audience() {
+        return audience;
+    }
+
     public OperationMessages messages() {
+        messages = messages == null ? new OperationMessages(audience, position.slot()) : messages;
         return messages;
+    }
+
+    /** Whether the operation has published a message or may cause notifications. */
+    public boolean mayHaveMessages() {
+        return messages != null || !audience.keyEvents().isEmpty();
+    }
+
+    /** Returns an empty buffer for another slot of the same operation. */
+    public OperationRows at(SlotLogPosition other) {
+        return new OperationRows(rows, other, nowMs, limits, audience);
+    }
+
+    /** Makes this the buffer of a single verb. Its row gets the id, and stays a value even if that has expired already. */
+    public void forSingleVerb(@Nullable RequestId id) {
+        isForSingleVerb = true;
+        requestId = id;
     }
 
     public OperationPages pages() {
@@ -207,21 +255,15 @@ public final class OperationRows {
         return written.size();
     }
 
-    public List<Written> written() {
-        if (written.size() == 1) {
-            return List.of(written.get(0).toWritten());
-        }
-        List<Written> rows = new ArrayList<>(written.size());
-        for (Entry entry : written) {
-            rows.add(entry.toWritten());
-        }
-        return rows;
+    /** The caller must not change the list. */
+    public List<? extends Written> written() {
+        return written;
     }
 
     /** Passes on the keys that were read or written. After many reads, some keys that were only read may be missing. */
     public void forEachKey(Consumer<Key> action) {
-        for (int i = 0; i < entries.size(); i++) {
-            action.accept(entries.get(i).key);
+        for (Entry entry = first; entry != null; entry = entry.next) {
+            action.accept(entry.key);
         }
     }
 
@@ -231,8 +273,7 @@ public final class OperationRows {
      */
     public Map<Key, Row> expired() {
         Map<Key, Row> expired = Collections.emptyMap();
-        for (int i = 0; i < entries.size(); i++) {
-            Entry entry = entries.get(i);
+        for (Entry entry = first; entry != null; entry = entry.next) {
             Row before = entry.before;
             if (before != null && !entry.isExpiryRecorded && before.hasUnrecordedExpiryAt(nowMs)) {
                 expired = expired.isEmpty() ? new LinkedHashMap<>() : expired;
@@ -248,19 +289,31 @@ public final class OperationRows {
     }
 
     private @Nullable Entry known(Key key) {
-        if (entries.size() > UNINDEXED_ENTRIES_MAX) {
-            index = index == null ? new LinkedHashMap<>() : index;
-            for (int i = index.size(); i < entries.size(); i++) {
-                index.put(entries.get(i).key, entries.get(i));
-            }
+        if (index != null) {
             return index.get(key);
         }
-        for (int i = 0; i < entries.size(); i++) {
-            if (entries.get(i).key.equals(key)) {
-                return entries.get(i);
+        Entry entry = first;
+        while (entry != null && !entry.key.equals(key)) {
+            entry = entry.next;
+        }
+        return entry;
+    }
+
+    private void add(Entry entry) {
+        if (last == null) {
+            first = entry;
+        } else {
+            last.next = entry;
+        }
+        last = entry;
+        if (index != null) {
+            index.put(entry.key, entry);
+        } else if (++entryCount > UNINDEXED_ENTRIES_MAX) {
+            index = new LinkedHashMap<>();
+            for (Entry each = first; each != null; each = each.next) {
+                index.put(each.key, each);
             }
         }
-        return null;
     }
 
     /** Provides the hash of the key that is used next. */
@@ -285,7 +338,7 @@ public final class OperationRows {
         Row row = rows.findMetadata(key);
         bytesRead += ENTRY_BYTES + bytes.length + length(row);
         Entry entry = new Entry(key, row);
-        entries.add(entry);
+        add(entry);
         if (row != null && row.term() == position.term()) {
             highestSequenceRead = Math.max(highestSequenceRead, row.sequence());
         }
@@ -331,7 +384,13 @@ public final class OperationRows {
     private void dropReadOnlyEntries() {
         bytesRead = 0;
         index = null;
-        entries.removeIf(entry -> entry.position == null);
+        first = null;
+        last = null;
+        entryCount = 0;
+        for (Entry entry : written) {
+            entry.next = null;
+            add(entry);
+        }
     }
 
     /**
@@ -345,26 +404,27 @@ public final class OperationRows {
             return known;
         }
         Entry entry = new Entry(key, limits.inBackground() ? null : rows.findWithoutValue(key));
-        entries.add(entry);
+        add(entry);
         if (limits.inBackground()) {
-            blindWrite.add(entry);
+            blindWrites = blindWrites.isEmpty() ? new ArrayList<>() : blindWrites;
+            blindWrites.add(entry);
         }
         return entry;
     }
 
     /** Loads the old rows of the keys that were written without being read. Call this once the operation is decided. */
     public void loadReplacedRows() {
-        if (blindWrite.isEmpty()) {
+        if (blindWrites.isEmpty()) {
             return;
         }
-        List<Key> keys = new ArrayList<>(blindWrite.size());
-        blindWrite.forEach(entry -> keys.add(entry.key));
+        List<Key> keys = new ArrayList<>(blindWrites.size());
+        blindWrites.forEach(entry -> keys.add(entry.key));
         List<@Nullable Row> found = rows.findWithoutValues(keys);
-        for (int i = 0; i < blindWrite.size(); i++) {
-            blindWrite.get(i).before = found.get(i);
+        for (int i = 0; i < blindWrites.size(); i++) {
+            blindWrites.get(i).before = found.get(i);
             freePages(found.get(i));
         }
-        blindWrite.clear();
+        blindWrites = List.of();
     }
 
     private static @Nullable Row live(Entry entry) {
@@ -389,7 +449,7 @@ public final class OperationRows {
                 + (long) WriteSize.KEY_BYTES * count()
                 + bytesRead
                 + (pages == null ? 0 : pages.bytes())
-                + messages.bytes();
+                + (messages == null ? 0 : messages.bytes());
         if (needed > peakBytes) {
             limits.memory().require(needed - peakBytes);
             peakBytes = needed;
@@ -398,10 +458,10 @@ public final class OperationRows {
 
     private void write(Entry entry, StoredValue value, long expiryMs) {
         Row row = Row.withValue(
-                position.slot(), entry.key.bytes(), position(entry), null, expiryMs, value);
+                position.slot(), entry.key.bytes(), position(entry), requestId, expiryMs, value);
         replace(entry, row);
         requireMemory(0);
-        if (row.hasExpiredAt(nowMs)) {
+        if (row.hasExpiredAt(nowMs) && !isForSingleVerb) {
             // The expiry is already in the past, so the rest of the operation must not see the
             // value.
             freePages(row);
@@ -522,7 +582,7 @@ public final class OperationRows {
 
     /** Deletes the keys that the operation has in memory. A flush mark must delete the others. */
     public void deleteKnownKeys() {
-        for (Entry entry : entries) {
+        for (Entry entry = first; entry != null; entry = entry.next) {
             if (live(entry) != null) {
                 freePages(entry.current);
                 delete(entry);

@@ -21,6 +21,11 @@ public interface OperationStore extends KeyStore {
     /** Returns its rows in each slot that it has used so far. */
     Collection<OperationRows> allRows();
 
+    /** Announces a command or a verb. What a script calls counts as a part of it. */
+    default void beginCommand(int keyCount, boolean writes, boolean touchesKeys) {
+        // Only the event loop of a primary counts hits and accesses as they happen.
+    }
+
     /** Call this method only between commands. */
     WriteSize size();
 
@@ -34,8 +39,11 @@ public interface OperationStore extends KeyStore {
         return size.fitsIntoEntry(limits().protocol());
     }
 
+    /** Returns its rows in the slot of its first key. */
+    OperationRows firstRows();
+
     default Audience audience() {
-        return allRows().iterator().next().messages().audience();
+        return firstRows().audience();
     }
 
     @Override

@@ -21,31 +21,35 @@ import java.util.random.RandomGenerator;
 
 /** Shows the rows of one operation to Redis commands, and stops a command that exceeds the operation's budget. */
 public final class RowKeyStore implements OperationStore {
-    /** The budget is checked after this many steps. */
-    private static final int STEPS_PER_CHECK = 2_500;
-
-    /** No budget that counts its checks survives this many. */
-    private static final int CHECKS_MAX = 100;
 
     private static final int BYTES_PER_STEP = 1_024;
     private static final int COMPARED_BYTES_PER_STEP = 64;
 
     private final OperationRows rows;
     private final OperationLimits limits;
-    private final BooleanSupplier isExhausted;
+    private final Steps steps;
     private final long seed;
     private @Nullable RandomGenerator random;
-    private long steps;
+
     private boolean isOutOfMemory;
     private boolean mayLeaveSlot;
     private boolean hasLeftSlot;
 
     /** @param isExhausted whether the operation has to stop */
     public RowKeyStore(OperationRows rows, BooleanSupplier isExhausted, long seed) {
+        this(rows, new Steps(isExhausted), seed);
+    }
+
+    public RowKeyStore(OperationRows rows, Steps steps, long seed) {
         this.rows = rows;
         this.limits = rows.limits();
-        this.isExhausted = isExhausted;
+        this.steps = steps;
         this.seed = seed;
+    }
+
+    /** Returns the store for another slot of the same operation. */
+    public RowKeyStore on(OperationRows other) {
+        return new RowKeyStore(other, steps, seed);
     }
 
     /** From now on, a key of another slot stops the operation, instead of failing its command. */
@@ -91,9 +95,13 @@ public final class RowKeyStore implements OperationStore {
     /** Stops the operation, if it may become a cross-slot transaction. */
     public void leaveSlot() {
         if (mayLeaveSlot) {
-            hasLeftSlot = true;
-            throw new StoppedException();
+            throw stopForOtherSlot();
         }
+    }
+
+    public StoppedException stopForOtherSlot() {
+        hasLeftSlot = true;
+        return new StoppedException();
     }
 
     @Override
@@ -114,6 +122,11 @@ public final class RowKeyStore implements OperationStore {
     @Override
     public WriteSize size() {
         return rows.size();
+    }
+
+    @Override
+    public OperationRows firstRows() {
+        return rows;
     }
 
     public OperationRows rows() {
@@ -201,13 +214,15 @@ public final class RowKeyStore implements OperationStore {
 
     @Override
     public boolean publishesEvents() {
-        return rows.messages().publishesEvents();
+        return !rows.audience().keyEvents().isEmpty();
     }
 
     @Override
     public void addEvent(char eventClass, String event, byte[] key) {
-        rows.messages().addEvent(eventClass, event, key);
-        rows.requireMemory(0);
+        if (publishesEvents()) {
+            rows.messages().addEvent(eventClass, event, key);
+            rows.requireMemory(0);
+        }
     }
 
     @Override
@@ -275,13 +290,7 @@ public final class RowKeyStore implements OperationStore {
 
     @Override
     public void spend(long more) {
-        steps = Math.min(steps + more, (long) CHECKS_MAX * STEPS_PER_CHECK);
-        while (steps >= STEPS_PER_CHECK) {
-            steps -= STEPS_PER_CHECK;
-            if (isExhausted.getAsBoolean()) {
-                throw new StoppedException();
-            }
-        }
+        steps.spend(more);
     }
 
     @Override

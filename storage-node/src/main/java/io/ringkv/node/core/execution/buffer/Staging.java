@@ -28,6 +28,9 @@ public final class Staging {
         IF_LARGE
     }
 
+    private record DeferredList(Key key, @Nullable Row before, Row row)
+            implements OperationRows.Written {}
+
     private static final int BYTES_PER_TURN = 512 << 10;
 
     private final OperationRows rows;
@@ -45,8 +48,8 @@ public final class Staging {
         lastPages.addAll(rows.pages().takeGarbageLists());
         if (defersRows) {
             List<OperationRows.Written> all = new ArrayList<>(rows.written());
-            lastPages.forEach(list -> all.add(
-                    new OperationRows.Written(list.key(), null, list.toRow(slot, Version.NONE))));
+            lastPages.forEach(list ->
+                    all.add(new DeferredList(list.key(), null, list.toRow(slot, Version.NONE))));
             lastPages.clear();
             lastPages.add(DeferredRows.pack(all, rows.limits().bounds().rowsPerTurn(), rows.pages())
                     .toWrite(slot));

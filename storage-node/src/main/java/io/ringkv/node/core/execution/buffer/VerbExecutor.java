@@ -6,13 +6,16 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
+import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.request.Action;
 import io.ringkv.redis.request.Condition;
 import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.wire.RespException;
 
-/** Executes a verb of the text protocol as a part of a buffered operation, or on a paged string. */
+import org.jspecify.annotations.Nullable;
+
+/** Executes a verb of the text protocol, alone or as a part of a batch. */
 public final class VerbExecutor {
     private VerbExecutor() {}
 
@@ -22,7 +25,9 @@ public final class VerbExecutor {
         Keyspace keys = new Keyspace(store);
         try {
             byte[] paged = row != null && row.holdsPagedString() ? keys.get(request.key()) : null;
-            Reply reply = executeOnRow(request, store, keys);
+            Reply reply = request.writes()
+                    ? write(request, store, keys)
+                    : read(request, store, returnsValue ? row : store.findMetadata(request.key()));
             // The reply has the value of the row, which is only the head of a paged string.
             return paged == null ? reply : reply.withBlock(paged);
         } catch (RespException e) {
@@ -30,21 +35,36 @@ public final class VerbExecutor {
         }
     }
 
-    private static Reply executeOnRow(VerbAction request, OperationStore store, Keyspace keys)
+    /** Whether the verb uses the value that its key holds. */
+    public static boolean needsValue(VerbAction request) {
+        return switch (request.verb()) {
+            case PUT, DELETE, EXISTS, WATCH -> request.options().returnsOldValue();
+            default -> true;
+        };
+    }
+
+    private static Reply read(VerbAction request, OperationStore store, @Nullable Row row) {
+        if (request.verb() != Verb.WATCH) {
+            return ReadReply.of(request.verb(), row, store.nowMs());
+        }
+        OperationRows rows = store.rowsOf(request.key());
+        Version since = request.options().since();
+        boolean isUnchanged = since == null || rows.isUnchanged(request.key(), since);
+        return (isUnchanged ? Reply.ok() : Reply.conflict()).with("place", rows.watch());
+    }
+
+    private static Reply write(VerbAction request, OperationStore store, Keyspace keys)
             throws RespException {
         OperationRows rows = store.rowsOf(request.key());
-        if (request.verb() == Verb.WATCH) {
-            return Reply.ok().with("place", rows.watch());
-        }
-        if (!request.writes()) {
-            return ReadReply.of(request.verb(), rows.find(request.key()), rows.nowMs());
-        }
+
         boolean copies = request.verb().hasDestination();
         if (copies && rows.find(request.key()) == null) {
             return Reply.notFound();
         }
         byte[] key = request.target();
-        Row current = isBlindWrite(request) ? null : store.find(key);
+        Row current = needsValue(request)
+                ? store.find(key)
+                : isBlindWrite(request) ? null : store.findMetadata(key);
         if (!request.options().condition().holds(current)) {
             return Condition.conflict(request, current);
         }
@@ -53,7 +73,9 @@ public final class VerbExecutor {
             return Reply.ok().with("v", store.rowsOf(key).version(key));
         }
         Change change = Change.of(request, current, rows.nowMs(), store.stringLimits());
-        rows.messages().addEvents(request, change, rows.nowMs());
+        if (store.publishesEvents()) {
+            rows.messages().addEvents(request, change, rows.nowMs());
+        }
         return switch (change.effect()) {
             case WRITES -> {
                 StoredValue value = keys.encode(key, change.value());

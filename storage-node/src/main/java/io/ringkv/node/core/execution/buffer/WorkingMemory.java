@@ -16,7 +16,7 @@ public final class WorkingMemory {
     private static final long GUARANTEED_BYTES = 256 << 10;
 
     private final @Nullable Reservation reservation;
-    private final long bytesMax;
+    private long bytesMax;
     private long bytes;
     private long scriptBytes;
     private long wantedBytes;
@@ -37,6 +37,11 @@ public final class WorkingMemory {
         // the whole limit.
         long bytesMax = account.budget().limitAlone(Purpose.COMMANDS) / 8 * 7;
         return new WorkingMemory(account.reservation(Purpose.COMMANDS), bytesMax);
+    }
+
+    /** Lets an evaluation on the event loop finish, whatever it still needs. */
+    public void liftLimit() {
+        bytesMax = Long.MAX_VALUE;
     }
 
     /** Reserves memory before it is allocated, or throws {@link StoppedException}. */

@@ -1,7 +1,7 @@
 package io.ringkv.node.core.execution.maintenance;
 
 import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.execution.write.InternalWrites;
+import io.ringkv.node.core.execution.append.InternalWrites;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 
 /**

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.execution.maintenance;
 
-import io.ringkv.node.core.execution.write.WrittenRows;
+import io.ringkv.node.core.execution.append.WrittenRows;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 
 /**

@@ -2,7 +2,7 @@ package io.ringkv.node.core.execution.read;
 
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.model.HashedKeys;
+import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 
@@ -16,13 +16,14 @@ import java.util.Objects;
 public final class KeyPrefetch {
     public enum Use {
         READ,
+        /** An evaluation has a buffer for the slot of its first key. */
+        FIRST_READ,
         /** The reply waits in another slot. */
         WRITE,
         WRITE_AND_REPLY
     }
 
-    /** More keys would push the first ones out of the CPU cache again. */
-    public static final int KEYS_MAX = 128;
+    private static final int KEYS_MAX = Operation.HASHED_KEYS_MAX;
 
     private final RoleTable roles;
     private final Rows rows;
@@ -42,19 +43,11 @@ public final class KeyPrefetch {
     }
 
     /** Ignores the keys of other primaries, and those beyond {@link #KEYS_MAX}. */
-    public void add(int slot, Key key, Use use) {
-        if (count < KEYS_MAX && roles.of(slot) != null) {
-            slots[count] = slot;
+    public void add(Key key, Use use) {
+        boolean isRepeated = count > 0 && keys[count - 1].hash() == key.hash();
+        if (count < KEYS_MAX && !isRepeated && roles.of(key.slot()) != null) {
             uses[count] = use;
             keys[count++] = key;
-        }
-    }
-
-    public void addAll(HashedKeys all, Use use) {
-        for (int i = 0; i < all.size(); i++) {
-            if (i == 0 || all.key(i).hash() != all.key(i - 1).hash()) {
-                add(all.slot(i), all.key(i), use);
-            }
         }
     }
 
@@ -67,11 +60,11 @@ public final class KeyPrefetch {
         for (int i = 0; i < count; i++) {
             read += switch (uses[i]) {
                 case READ -> 0;
-                case WRITE -> roleOf(i).slot().prefetch();
+                case FIRST_READ, WRITE -> roleOf(i).slot().prefetch();
                 case WRITE_AND_REPLY -> roleOf(i).prefetchForWrite();
             };
             if (!rows.prefetchRow(keys[i])) {
-                slots[missed] = slots[i];
+                slots[missed] = keys[i].slot();
                 uncached[missed++] = keys[i].bytes();
             }
         }
@@ -85,6 +78,6 @@ public final class KeyPrefetch {
     }
 
     private PrimaryRole roleOf(int index) {
-        return Objects.requireNonNull(roles.of(slots[index]));
+        return Objects.requireNonNull(roles.of(keys[index].slot()));
     }
 }

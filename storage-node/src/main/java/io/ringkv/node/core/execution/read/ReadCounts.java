@@ -2,6 +2,8 @@ package io.ringkv.node.core.execution.read;
 
 /** Counts the keys that this process has read as a primary. */
 public final class ReadCounts {
+    public record Mark(long reads, long hits) {}
+
     private long reads;
     private long hits;
 
@@ -10,14 +12,14 @@ public final class ReadCounts {
         hits += isHit ? 1 : 0;
     }
 
-    /** Returns an action that takes back what is counted from now on, for an evaluation that is repeated. */
-    public Runnable undo() {
-        long readsBefore = reads;
-        long hitsBefore = hits;
-        return () -> {
-            reads = readsBefore;
-            hits = hitsBefore;
-        };
+    public Mark mark() {
+        return new Mark(reads, hits);
+    }
+
+    /** Takes back what has been counted since the mark, for an evaluation that is repeated. */
+    public void reset(Mark mark) {
+        reads = mark.reads;
+        hits = mark.hits;
     }
 
     public long reads() {

@@ -2,7 +2,6 @@ package io.ringkv.node.core.execution.script;
 
 import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.request.CommandAction;
@@ -32,15 +31,11 @@ public final class CommandEngine {
         return draft;
     }
 
-    public Reply call(CommandAction command, KeyStore store) {
-        return Reply.ok().withBlock(executor.execute(command.args(), store, command.resp3()));
-    }
-
     public CommandExecutor executor() {
         return executor;
     }
 
-    /** Like {@link #call}, for a reply of any length. */
+    /** Executes a command whose reply may have any length. */
     public List<byte[]> callInChunks(CommandAction command, KeyStore store) {
         return executor.executeInChunks(command.args(), store, command.resp3());
     }

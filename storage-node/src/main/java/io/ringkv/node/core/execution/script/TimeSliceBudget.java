@@ -16,15 +16,21 @@ public final class TimeSliceBudget implements ExecutionBudget {
 
     private int checks;
     private long commands;
+    private boolean isLifted;
 
     @Override
     public boolean isExhausted() {
-        return ++checks + commands / COMMANDS_PER_CHECK > CHECKS_MAX;
+        return !isLifted && ++checks + commands / COMMANDS_PER_CHECK > CHECKS_MAX;
     }
 
     @Override
     public void onCommand(long bytes) {
         commands += 1 + bytes / BYTES_PER_COMMAND;
+    }
+
+    /** Lets the evaluation finish, however long it takes. */
+    public void lift() {
+        isLifted = true;
     }
 
     public boolean isHalfUsed() {

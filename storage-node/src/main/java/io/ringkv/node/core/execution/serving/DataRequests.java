@@ -1,22 +1,18 @@
 package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.execution.write.LoadMeter;
-import io.ringkv.node.core.execution.write.WriteGroups;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.replication.primary.RoleTable;
+import io.ringkv.node.core.execution.write.SharedWrites;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
-import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.Level;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -25,7 +21,9 @@ import java.util.function.Consumer;
  */
 public final class DataRequests {
 
-    private final RoleTable roles;
+    /** The workers of a reliable queue move its elements to a second list. */
+    private static final int BATCHED_KEYS_MAX = 2;
+
     private final SlotRequests slots;
     private final RequestAdmission admission;
 
@@ -33,7 +31,7 @@ public final class DataRequests {
     private final HeldSlots held;
     private final Forwarder forwarder;
     private final OrderedRequests ordered;
-    private final PrimaryExecutor executor;
+    private final SharedWrites shared;
 
     private final SplitRequests splits;
     private final CommandSplitter splitter;
@@ -50,19 +48,19 @@ public final class DataRequests {
             Forwarder forwarder,
             OrderedRequests ordered,
             SlotRequests slots,
-            PrimaryExecutor executor,
+            SharedWrites shared,
             SplitRequests splits,
             CommandSplitter splitter,
             CombinedAttempts combined,
             LoadMeter load) {
-        this.roles = storage.roles();
+
         this.admission = admission;
-        this.arrivals = new PrefetchBatch(roles, storage.rows());
+        this.arrivals = new PrefetchBatch(storage.roles(), storage.rows());
         this.held = held;
         this.forwarder = forwarder;
         this.ordered = ordered;
         this.slots = slots;
-        this.executor = executor;
+        this.shared = shared;
         this.splits = splits;
         this.splitter = splitter;
         this.combined = combined;
@@ -123,7 +121,7 @@ public final class DataRequests {
         // their connection must know before it reads more requests.
         boolean canBatch = operation.level() == Level.QUORUM
                 && (request.action() instanceof CommandAction command
-                        ? command.keyCount() <= WriteGroups.KEYS_MAX
+                        ? command.keyCount() <= BATCHED_KEYS_MAX
                         : request.isRun()
                                 || operation.verb() == Verb.GET
                                 || operation.verb() == Verb.PUT);
@@ -151,8 +149,9 @@ public final class DataRequests {
      */
     public void routeArrivals(long now) {
         if (!arrivals.isEmpty()) {
-            arrivals.drainTo(
-                    group -> executeGroup(now, group), operation -> dispatch(now, operation));
+            shared.beginBatch();
+            arrivals.drainTo(operation -> dispatch(now, operation));
+            arrivals.shared(shared.endBatch());
         }
     }
 
@@ -170,29 +169,6 @@ public final class DataRequests {
         } else {
             slots.add(now, operation);
         }
-    }
-
-    /** Returns how many of the writes were executed. Those of this node's clients may have been replaced by their attempts. */
-    private int executeGroup(long now, List<Operation> group) {
-        int slot = group.get(0).slot();
-        PrimaryRole role = roles.of(slot);
-        Assignment assignment = slots.assignmentOf(slot);
-        if (role == null
-                || assignment == null
-                || held.isHeld(slot)
-                || forwarder.mustWait(group.get(0), assignment)) {
-            return 0;
-        }
-        int executed;
-        if (group.get(0).request().isOrdered()) {
-            executed = ordered.executeTogether(now, group, role);
-        } else {
-            group.replaceAll(write ->
-                    write.isForwarded() ? write : forwarder.sendLocally(now, write, assignment));
-            executed = executor.executeGroup(now, group, role);
-        }
-        group.subList(0, executed).forEach(load::countRequests);
-        return executed;
     }
 
     /**

@@ -14,9 +14,7 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.request.Route;
 
-import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 
 /**
  * Executes ordered requests on the primary of the consistency group, or of one of databases 1-15. Nothing waits here: a request is executed at once, or
@@ -95,38 +93,6 @@ final class GroupExecutor {
         return outcome;
     }
 
-    /**
-     * Executes the first of these writes together, as {@link WriteGroups} does, and returns how many.
-     *
-     * @param mayRun whether the write of a local client is its connection's next request
-     */
-    int executeTogether(
-            long now, List<Operation> writes, PrimaryRole role, Predicate<Operation> mayRun) {
-        int end = 0;
-        while (end < writes.size() && isOpen(role) && isNext(writes, end, role, mayRun)) {
-            end++;
-        }
-        if (end == 0) {
-            return 0;
-        }
-
-        return executor.executeGroup(now, writes.subList(0, end), role);
-    }
-
-    private boolean isNext(
-            List<Operation> writes, int index, PrimaryRole role, Predicate<Operation> mayRun) {
-        Operation write = writes.get(index);
-        Forwarded header = write.forwarded();
-        if (header == null) {
-            return mayRun.test(write);
-        }
-        Attempt before = index == 0 ? null : writes.get(index - 1).attempt();
-        return before != null
-                        && before.number() == header.predecessor()
-                        && writes.get(index - 1).connection() == write.connection()
-                || followsPredecessor(write, role) && canLogEarlierReplies(write, role);
-    }
-
     private boolean isOpen(PrimaryRole role) {
         return views.hasOnePrimary(role.slotNumber())
                 && role.active()
@@ -161,7 +127,7 @@ final class GroupExecutor {
         return header == null
                 || attempt == null
                 || header.predecessor() == 0
-                || storage.cache().follows(attempt, header.predecessor())
+                || executor.newestExecutedOf(attempt) == header.predecessor()
                 || !role.rules().isEnabled(Rule.O3);
     }
 }

@@ -4,7 +4,6 @@ import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
-import io.ringkv.node.core.execution.write.Committer;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
@@ -55,7 +54,7 @@ final class MultiSlotConfirmation implements Peer.ReplyHandler {
 
     /** @param row what has been read; null if the key has no row */
     void await(PrimaryRole role, @Nullable Row row) {
-        long sequence = Committer.sequenceToAwait(role, row);
+        long sequence = role.sequenceToAwait(row);
         if (isNew(role.assignment()) || sequence > role.committed()) {
             awaited++;
             confirmation.add(read, role, sequence, Reply.ok());

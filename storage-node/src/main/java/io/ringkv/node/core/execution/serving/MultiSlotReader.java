@@ -103,7 +103,7 @@ final class MultiSlotReader {
         for (byte[] key : part.keys()) {
             SlotKey next = SlotKey.of(operation.request().database(), key);
             keys.add(next);
-            prefetch.add(next.slot(), next.key(), Use.READ);
+            prefetch.add(next.key(), Use.READ);
         }
         prefetch.run();
         List<PrimaryRole> serving = rolesOf(keys);

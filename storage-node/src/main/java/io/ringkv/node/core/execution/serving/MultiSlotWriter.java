@@ -103,7 +103,7 @@ final class MultiSlotWriter {
         Key[] keys = new Key[delete.bySlot().size()];
         for (int part = 0; part < keys.length; part++) {
             keys[part] = delete.firstKeyOf(part);
-            prefetch.add(delete.slotOf(part), keys[part], Use.READ);
+            prefetch.add(keys[part], Use.READ);
         }
         prefetch.run();
         MultiSlotConfirmation confirmed =

@@ -8,7 +8,6 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.execution.write.Outcome;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RetryState;
@@ -244,34 +243,6 @@ final class OrderedRequests {
                 takeBackUnlessDone(operation, outcome);
             }
         }
-    }
-
-    /** See {@link GroupExecutor#executeTogether}. */
-    int executeTogether(long now, List<Operation> writes, PrimaryRole role) {
-        if (writes.get(0).request().isRun() && !areRunsEnabled()) {
-            return 0;
-        }
-        for (int i = 0;
-                i < writes.size()
-                        && views.hasOnePrimary(role.slotNumber())
-                        && canFailOver(role.slotNumber());
-                i++) {
-            Operation write = writes.get(i);
-            if (!write.isForwarded()) {
-                Pipeline pipeline = pipelineOf(write);
-                if (!pipeline.waiting.isEmpty()
-                        || pipeline.dropsRequests
-                        || !pipeline.maySendTo(GROUP)) {
-                    break;
-                }
-                pipeline.sendsTo(GROUP);
-                writes.set(
-                        i,
-                        forwarder.sendLocally(
-                                now, pipeline.track(write), role.assignment(), pipeline.toGroup()));
-            }
-        }
-        return localGroup.executeTogether(now, writes, role, this::needsNoPipeline);
     }
 
     /** Returns -1 if the connection has all its replies. */

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.ringkv.node.core.execution.write.DeferredWrites;
+import io.ringkv.node.core.execution.append.DeferredWrites;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 

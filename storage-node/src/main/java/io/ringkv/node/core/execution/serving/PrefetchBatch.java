@@ -2,35 +2,37 @@ package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
-import io.ringkv.node.core.execution.write.WriteGroups;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.redis.request.RunAction;
+import io.ringkv.redis.command.Declaration;
+import io.ringkv.redis.request.CommandAction;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
 
 /**
  * Batches the requests of one event loop turn, to prefetch their data into the CPU cache together.
  * To the rest of the node, the requests have merely arrived later in the turn.
  */
 final class PrefetchBatch {
-    private static final int BATCH_MAX = 32;
+    private static final int KEYS_MAX = 32;
 
-    /** Writes to one collection share more of its pages in a larger group. */
-    private static final int GROUP_MAX = 256;
+    /** Writes to one collection share more of its pages in a larger batch. */
+    private static final int SHARED_KEYS_MAX = 256;
 
     private final KeyPrefetch prefetch;
-    private final List<Operation> batch = new ArrayList<>(BATCH_MAX);
+    private final List<Operation> batch = new ArrayList<>(KEYS_MAX);
+    private int keys;
 
-    /** The slot of the last batch if that was one group, and so has fitted into one time slice; else -1. */
-    private int groupSlot = -1;
+    // The last batch
+    private int lastSlot;
+    private int lastSize;
+    private int lastKeys;
 
-    private int groupMax;
-    private int commands;
+    /** The limit for the slot of the last batch. It is higher if that has fitted into one time slice. */
+    private int keysMaxOfLastSlot = KEYS_MAX;
 
     PrefetchBatch(RoleTable roles, Rows rows) {
         this.prefetch = new KeyPrefetch(roles, rows);
@@ -39,55 +41,45 @@ final class PrefetchBatch {
     /** Adds an operation. Returns whether the batch has space for another one. */
     boolean add(Operation operation) {
         batch.add(operation);
-        commands += operation.commandCount();
-        return commands < (operation.slot() == groupSlot ? groupMax : BATCH_MAX);
+        keys += operation.keys().length;
+        return keys < (operation.slot() == lastSlot ? keysMaxOfLastSlot : KEYS_MAX);
     }
 
     boolean isEmpty() {
         return batch.isEmpty();
     }
 
-    /**
-     * Passes on all batched operations, in order.
-     *
-     * @param group takes writes that can be a group, and returns how many of them it has executed
-     * @param single takes every other operation
-     */
-    void drainTo(ToIntFunction<List<Operation>> group, Consumer<Operation> single) {
-        if (commands > 1) {
-            prefetch();
+    /** Passes on all batched operations, in order. */
+    void drainTo(Consumer<Operation> router) {
+        if (keys > 1) {
+            batch.forEach(this::prefetch);
+            prefetch.run();
         }
-        int groupEnd = 0;
-        groupSlot = -1;
-        for (int next = 0; next < batch.size(); ) {
-            groupEnd = next < groupEnd ? groupEnd : WriteGroups.endOfGroup(batch, next);
-            int executed =
-                    groupEnd - next > 1 ? group.applyAsInt(batch.subList(next, groupEnd)) : 0;
-            if (executed == 0) {
-                single.accept(batch.get(next));
-            } else if (executed == batch.size()) {
-                groupSlot = batch.get(0).slot();
-                groupMax = Math.max(BATCH_MAX, Math.min(GROUP_MAX, 2 * commands));
-            }
-            next += Math.max(1, executed);
+        lastSlot = batch.get(0).slot();
+        lastSize = batch.size();
+        lastKeys = keys;
+        for (int i = 0; i < batch.size(); i++) {
+            router.accept(batch.get(i));
         }
         batch.clear();
-        commands = 0;
+        keys = 0;
     }
 
-    private void prefetch() {
-        for (int i = 0; i < batch.size(); i++) {
-            Operation operation = batch.get(i);
-            if (operation.action() instanceof RunAction run) {
-                prefetch.addAll(operation.keys(), run.writes() ? Use.WRITE : Use.READ);
-            } else if (i == 0
-                    || operation.key().hash() != batch.get(i - 1).key().hash()) {
-                prefetch.add(
-                        operation.slot(),
-                        operation.key(),
-                        operation.isWrite() ? Use.WRITE_AND_REPLY : Use.READ);
-            }
+    /** Takes the number of operations that have shared the last evaluation of the batch. */
+    void shared(int count) {
+        keysMaxOfLastSlot = count > 1 && count == lastSize
+                ? Math.max(KEYS_MAX, Math.min(SHARED_KEYS_MAX, 2 * lastKeys))
+                : KEYS_MAX;
+    }
+
+    private void prefetch(Operation operation) {
+        // A delete often finds nothing to write.
+        boolean writes = operation.isWrite()
+                && !(operation.action() instanceof CommandAction command
+                        && command.args().command().merge() == Declaration.Merge.SUM);
+        prefetch.add(operation.key(), writes ? Use.WRITE_AND_REPLY : Use.FIRST_READ);
+        for (int i = 1; i < operation.keys().length; i++) {
+            prefetch.add(operation.keys()[i], writes ? Use.WRITE : Use.READ);
         }
-        prefetch.run();
     }
 }

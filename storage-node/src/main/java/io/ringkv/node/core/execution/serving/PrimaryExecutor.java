@@ -7,7 +7,8 @@ import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
-import io.ringkv.node.core.storage.rows.AccessTimes;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.redis.request.Level;
@@ -15,34 +16,30 @@ import io.ringkv.redis.request.Route;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
 import java.util.function.Predicate;
 
 /** Executes the requests for the slots of which this node is the primary, and says when they must wait instead. */
 final class PrimaryExecutor {
 
-    private final Rows rows;
-    private final AccessTimes accessTimes;
+    private final LocalSlots storage;
     private final DurableView views;
     private final WritePath writes;
-    private final LocalReads localReads;
+    private final OperationReplies replies;
     private final AttemptGate gate;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
     private boolean writesHeld;
     private @Nullable Predicate<Operation> throttle;
 
     PrimaryExecutor(
-            Rows rows,
-            AccessTimes accessTimes,
+            LocalSlots storage,
             DurableView views,
             WritePath writes,
-            LocalReads localReads,
+            OperationReplies replies,
             AttemptGate gate) {
-        this.rows = rows;
-        this.accessTimes = accessTimes;
+        this.storage = storage;
         this.views = views;
         this.writes = writes;
-        this.localReads = localReads;
+        this.replies = replies;
         this.gate = gate;
     }
 
@@ -107,52 +104,46 @@ final class PrimaryExecutor {
     }
 
     Outcome execute(long now, Operation operation, PrimaryRole role) {
+        if (AttemptGate.isRetry(operation)) {
+            commitSharedWrites();
+        }
         if (gate.replyFromCache(operation, role)) {
             return Outcome.DONE;
         }
         if (operation.request().route().scope() == Route.Scope.LOOKUP) {
             return Outcome.NEEDS_SLOTS;
         }
-        if (operation.isWrite()) {
-            rows.flushIfLarge();
+        if (operation.level() == Level.ALL && !operation.isWrite()) {
+            storage.readRepairQueue().request(operation.slot());
         }
-        if (operation.request().isRun()) {
-            return writes.groups.execute(now, List.of(operation), role) == 1
-                    ? Outcome.DONE
-                    : Outcome.NEEDS_SPLIT;
-        }
-        if (operation.touchesKeys()) {
-            accessTimes.recordAccess(now, operation.key());
-        }
-        return operation.isWrite()
-                ? writes.single.execute(now, operation, role)
-                : localReads.readAsPrimary(now, operation, role);
+        return writes.commands.execute(now, operation, role);
     }
 
-    /** Returns how many of the writes were executed together. */
-    int executeGroup(long now, List<Operation> group, PrimaryRole role) {
-        int end = 0;
-        while (end < group.size()
-                && !AttemptGate.isRetry(group.get(end))
-                && !mustReturn(group.get(end), role.term())) {
-            end++;
-        }
-        if (end < 2 || mustWait(now, group.get(0), role)) {
-            return 0;
-        }
-        rows.flushIfLarge();
-        return writes.groups.execute(now, group.subList(0, end), role);
+    /** See {@link SharedWrites#commit}. */
+    void commitSharedWrites() {
+        writes.shared.commit();
     }
 
+    /** Returns the number of the last request of the attempt's client that was executed here; 0 if that is not known. */
+    long newestExecutedOf(Attempt attempt) {
+        long uncached = writes.shared.newestUncachedOf(attempt);
+        return uncached != 0 ? uncached : storage.cache().newestOf(attempt);
+    }
+
+    /** Reads one key of a split command. */
     @Nullable
     Row readRow(long now, PrimaryRole role, Key key, Rows.Need need, boolean touches) {
         if (touches) {
-            accessTimes.recordAccess(now, key);
+            storage.accessTimes().recordAccess(now, key);
         }
-        return localReads.readRow(now, role, key, need);
+        Row row = writes.internal.expireIfDue(
+                now, role, key, storage.rows().find(key.slot(), key, need));
+        writes.readCounts.add(row != null && row.holdsKey());
+        return row;
     }
 
+    /** Replies at once, because the read that computed the chunks has been confirmed. */
     void readChunk(long now, Operation operation) {
-        localReads.readChunk(now, operation);
+        replies.complete(operation, writes.largeReplies.next(now, operation));
     }
 }

@@ -5,6 +5,7 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.buffer.DeferredRows;
+import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -30,8 +31,9 @@ final class ReplicaReads {
 
     private final NodeConfig config;
     private final LocalSlots storage;
-    private final LocalReads localReads;
+    private final WritePath writes;
     private final DurableView views;
+
     private final Peers peers;
     private final FrameSender frames;
     private final OperationReplies replies;
@@ -46,13 +48,13 @@ final class ReplicaReads {
     ReplicaReads(
             NodeConfig config,
             LocalSlots storage,
-            LocalReads localReads,
+            WritePath writes,
             ClusterLinks cluster,
             OperationReplies replies,
             Consumer<Operation> restart) {
         this.config = config;
         this.storage = storage;
-        this.localReads = localReads;
+        this.writes = writes;
         this.views = cluster.views();
         this.peers = cluster.peers();
         this.frames = cluster.frames();
@@ -66,7 +68,7 @@ final class ReplicaReads {
             return false;
         }
         if (assignment.voter(config.id()) != null) {
-            return isLive(storage.slots().get(read.slot())) && localReads.readAsReplica(now, read);
+            return isLive(storage.slots().get(read.slot())) && tryReadHere(now, read);
         }
         Peer replica = read.isForwarded() ? null : nearest(assignment);
         if (replica == null || !replica.ready() || isRefused(now, read.slot())) {
@@ -74,6 +76,16 @@ final class ReplicaReads {
         }
         frames.send(replica, read.request(), read.headerAt(now, views, null), new Relay(read));
         return true;
+    }
+
+    /** Replies at once, because an older value will do. Returns false if the read takes so long that the primary must execute it. */
+    private boolean tryReadHere(long now, Operation read) {
+        writes.shared.commit();
+        Reply reply = writes.evaluations.readReplica(now, read, config.rules());
+        if (reply != null) {
+            replies.complete(read, reply);
+        }
+        return reply != null;
     }
 
     /** Only the primary sees all accesses to a key. */

@@ -4,7 +4,6 @@ import io.ringkv.model.record.PageKeys;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.script.ScriptTable;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.ErrorCode;
@@ -34,7 +33,7 @@ final class RequestAdmission {
 
     private static final Reply NOT_SPLIT = Reply.error(
             ErrorCode.BAD_ARGUMENT,
-            "only MGET, MSET, EXISTS, TOUCH, DEL and UNLINK are split, and --per-primary needs a small one without other options; nothing was applied");
+            "only MGET, MSET, EXISTS, TOUCH, DEL and UNLINK are split, and only small ones without options in one step; nothing was applied");
 
     private static final Route SPLIT_WRITE = Route.DEFAULT.with(Route.Scope.PER_PRIMARY);
 
@@ -85,7 +84,7 @@ final class RequestAdmission {
                 connection,
                 sequence,
                 request,
-                HashedKeys.of(request),
+                Operation.keysOf(request),
                 now,
                 now + Math.min(timeout, Timeout.NANOS_MAX),
                 forwarded,

@@ -86,16 +86,8 @@ public final class RequestPath implements StatsSource {
                 config.bounds());
         redirects = new Redirects(config, views, replies);
         admission = new RequestAdmission(config, replies, scripts, redirects);
-        LocalReads localReads = new LocalReads(
-                config,
-                storage.rows(),
-                writes,
-                reads,
-                replies,
-                storage.readRepairQueue(),
-                cluster.clock());
-        PrimaryExecutor executor = new PrimaryExecutor(
-                storage.rows(), storage.accessTimes(), views, writes, localReads, gate);
+
+        PrimaryExecutor executor = new PrimaryExecutor(storage, views, writes, replies, gate);
         MultiSlotReader multiSlotReader = new MultiSlotReader(
                 views,
                 storage,
@@ -120,7 +112,7 @@ public final class RequestPath implements StatsSource {
                 executor,
                 gate,
                 writes.longOperations,
-                new ReplicaReads(config, storage, localReads, cluster, replies, held::restart),
+                new ReplicaReads(config, storage, writes, cluster, replies, held::restart),
                 redirects,
                 new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);
@@ -141,7 +133,7 @@ public final class RequestPath implements StatsSource {
                 forwarder,
                 ordered,
                 slots,
-                executor,
+                writes.shared,
                 splits,
                 new CommandSplitter(
                         config.id(),
@@ -157,7 +149,6 @@ public final class RequestPath implements StatsSource {
                 load);
         pauses = new WritePauses(config.rules(), slots);
 
-        writes.longOperations.setListener(slots);
         peers.listen(numbers);
     }
 
@@ -189,6 +180,7 @@ public final class RequestPath implements StatsSource {
         reads.viewAdopted();
         writes.deferred.viewAdopted();
         writes.longOperations.checkPending(now);
+        slots.takeBackLongOperations(now);
         held.requeueRestarted(now);
         slots.viewAdopted(now);
     }
@@ -197,6 +189,7 @@ public final class RequestPath implements StatsSource {
     public void tick(long now) {
         reads.expire(now);
         writes.tick(now);
+        slots.takeBackLongOperations(now);
         gate.tick();
         load.tick(now);
         cache.tick(now);
@@ -215,6 +208,9 @@ public final class RequestPath implements StatsSource {
     /** Appends the next entries of large operations. Call it before the turn's records are sent. */
     public void continueLargeWrites(long now) {
         writes.longOperations.stagePages(now);
+        if (slots.takeBackLongOperations(now)) {
+            slots.retryWaiting(now);
+        }
         if (writes.deferred.applyNext()) {
             intents.retry(now);
             slots.retryWaiting(now);
@@ -223,6 +219,9 @@ public final class RequestPath implements StatsSource {
 
     /** Routes the requests that are ready. Call it before the turn's records are sent. */
     public void beginTurnEnd(long now) {
+        if (slots.takeBackLongOperations(now)) {
+            slots.retryWaiting(now);
+        }
         data.routeArrivals(now);
         data.continueSplits(now);
         ordered.sendReady(now);

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * reached their primary to the {@link PrimaryExecutor}. If a slot has no serving primary yet, its requests wait in order, until their
  * deadlines.
  */
-public final class SlotRequests implements LongOperations.Listener {
+public final class SlotRequests {
     private static final long SHORT_WAIT_NANOS = 100_000_000L;
 
     private final String self;
@@ -98,6 +98,7 @@ public final class SlotRequests implements LongOperations.Listener {
     }
 
     private void sendToManager(Operation operation) {
+        executor.commitSharedWrites();
         if (handshakes.inboundPeer(operation.connection()) == null) {
             load.countTransaction(operation.slot());
         }
@@ -175,12 +176,7 @@ public final class SlotRequests implements LongOperations.Listener {
             held.addBlocking(now, operation);
         } else {
             load.countRequests(operation.slot(), 1);
-            Outcome outcome = executor.execute(now, operation, role);
-            if (outcome == Outcome.NEEDS_TIME) {
-                longOperations.lock(now, operation, role);
-            } else if (outcome != Outcome.DONE) {
-                leftSlot(operation, role);
-            }
+            actOn(now, executor.execute(now, operation, role), operation, role);
         }
     }
 
@@ -221,14 +217,24 @@ public final class SlotRequests implements LongOperations.Listener {
         retryWaiting(now);
     }
 
-    @Override
-    public void restart(long now, Operation operation) {
-        held.addFirst(now, new ArrayDeque<>(List.of(operation)));
+    /** Acts on the outcomes of the long operations that have ended. Returns whether that has unlocked a slot. */
+    boolean takeBackLongOperations(long now) {
+        if (!longOperations.hasEnded()) {
+            return false;
+        }
+        for (LongOperations.Ended ended : longOperations.takeEnded()) {
+            actOn(now, ended.outcome(), ended.operation(), ended.role());
+        }
+        return true;
     }
 
-    @Override
-    public void slotUnlocked(long now) {
-        retryWaiting(now);
+    private void actOn(long now, Outcome outcome, Operation operation, PrimaryRole role) {
+        switch (outcome) {
+            case DONE -> {}
+            case NOT_NOW -> held.addFirst(now, new ArrayDeque<>(List.of(operation)));
+            case NEEDS_TIME -> longOperations.lock(now, operation, role);
+            case NEEDS_SLOTS, NEEDS_SLOTS_AND_TIME, NEEDS_SPLIT -> leftSlot(operation, role);
+        }
     }
 
     /** Sets the work that comes first in a slot that has been unlocked. */
@@ -261,8 +267,7 @@ public final class SlotRequests implements LongOperations.Listener {
     }
 
     /** Only its client's node could retry a numbered request as a transaction, so that one returns there. */
-    @Override
-    public void leftSlot(Operation operation, PrimaryRole role) {
+    private void leftSlot(Operation operation, PrimaryRole role) {
         // It counts as a transaction instead.
         load.countRequests(operation.slot(), -1);
         Attempt attempt = operation.attempt();

@@ -1,18 +1,12 @@
 package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.Verb;
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.request.Action;
 import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.Origin;
 import io.ringkv.redis.request.Route;
-import io.ringkv.redis.request.VerbAction;
-import io.ringkv.redis.request.VerbOptions;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,22 +21,19 @@ record SplitWrite(Operation whole, SplitCommand bySlot, PartReplies replies) {
         return new Key(slotOf(part), bySlot.firstKeyOf(part));
     }
 
-    /** A single pair of {@code MSET} needs no evaluator. */
     DataRequest requestOf(int part) {
-        Args args = bySlot.commandOf(part);
-        Action action = args.name().equals("mset") && args.keys().size() == 1
-                ? new VerbAction(Verb.PUT, args.bytes(1), args.bytes(2), VerbOptions.NONE)
-                : new CommandAction(args, false);
-        return new DataRequest(action, Route.DEFAULT, Origin.DEFAULT);
+        return new DataRequest(
+                new CommandAction(bySlot.commandOf(part), false), Route.DEFAULT, Origin.DEFAULT);
     }
 
     /** @param header null on the client's node */
     Operation operationOf(int part, @Nullable Forwarded header) {
+        DataRequest request = requestOf(part);
         return new Operation(
                 whole.connection(),
                 whole.sequence(),
-                requestOf(part),
-                HashedKeys.of(slotOf(part), firstKeyOf(part)),
+                request,
+                Operation.keysOf(request),
                 whole.arrivedAt(),
                 whole.deadline(),
                 header,

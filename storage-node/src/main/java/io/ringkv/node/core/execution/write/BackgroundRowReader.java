@@ -76,7 +76,7 @@ final class BackgroundRowReader implements NewestRows {
         List<@Nullable Row> found = new ArrayList<>(keys.size());
         for (int from = 0; from < keys.size(); from += ROWS_PER_TURN) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + ROWS_PER_TURN));
-            NewestRows direct = new LocalRows(rows, slot.number());
+            NewestRows direct = new LocalRows(rows);
             core.runOnLoop(() -> found.addAll(direct.findWithoutValues(batch)));
         }
         return found;

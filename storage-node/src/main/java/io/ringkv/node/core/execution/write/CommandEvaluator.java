@@ -4,9 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
-import io.ringkv.node.core.execution.buffer.ReplyVersions;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
-import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.buffer.VerbExecutor;
 import io.ringkv.node.core.execution.buffer.WatchPosition;
 import io.ringkv.node.core.execution.buffer.WriteSize;
@@ -21,11 +19,13 @@ import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.request.Action;
 import io.ringkv.redis.request.BatchAction;
 import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.request.ScriptAction;
 import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.tree.DamagedCollectionException;
@@ -40,7 +40,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Evaluates Redis commands, scripts, batches, COPY and RENAME, each atomically and at one timestamp. An evaluation needs
+ * Evaluates Redis commands, runs, scripts, verbs and batches, each atomically and at one timestamp. An evaluation needs
  * only the operation's own rows and engine, so it can also run outside the event loop.
  */
 public final class CommandEvaluator {
@@ -52,77 +52,29 @@ public final class CommandEvaluator {
     public static final Reply LEFT_SLOT =
             Reply.error(ErrorCode.CROSS_SLOT, "the operation needs another slot");
 
-    /** Like {@link #LEFT_SLOT}, for an operation that the transaction manager need not try on its event loop again. */
-    static final Reply LONG_IN_SEVERAL_SLOTS =
-            Reply.error(ErrorCode.CROSS_SLOT, "the operation needs several slots, and more time");
-
     private static final String MEMORY_FIELD = "memory-max";
-
-    /**
-     * The result of evaluating an operation.
-     *
-     * @param rows the operation's writes; they are discarded if the reply is not OK
-     * @param chunks the reply to a read that is too long for one message; otherwise empty
-     * @param staging null if the writes are one log entry
-     * @param others the further slots that an operation of the consistency group has used
-     */
-    public record Decision(
-            OperationRows rows,
-            Reply reply,
-            List<byte[]> chunks,
-            @Nullable Staging staging,
-            List<SlotBuffer> others) {
-        Decision(OperationRows rows, Reply reply, List<byte[]> chunks, @Nullable Staging staging) {
-            this(rows, reply, chunks, staging, List.of());
-        }
-
-        Decision(OperationRows rows, Reply reply) {
-            this(rows, reply, List.of(), null);
-        }
-
-        /** Divides the writes of an evaluation in the background into log entries. */
-        Decision staged(Action action) {
-            if (isRefused() || !action.writes()) {
-                return this;
-            }
-            // Deferred rows are copied into pages.
-            rows.limits().memory().require(rows.count() > 1 ? rows.bytes() : 0);
-            Staging.Deferral deferral = ReplyVersions.areReportedFor(action)
-                    ? Staging.Deferral.IF_NEEDED
-                    : Staging.Deferral.IF_LARGE;
-            return new Decision(rows, reply, chunks, Staging.of(rows, deferral));
-        }
-
-        /** Whether the operation has to run as a cross-slot transaction instead. */
-        boolean hasLeftSlot() {
-            return reply.isError(ErrorCode.CROSS_SLOT);
-        }
-
-        boolean isRefused() {
-            return !reply.isOk();
-        }
-    }
 
     private final CommandEngine engine;
     private final ExecutionBudget budget;
+    private final @Nullable Keyspace shared;
 
     /** The database that the batch has selected. */
     private OperationStore store;
 
-    private CommandEvaluator(OperationStore store, CommandEngine engine, ExecutionBudget budget) {
+    private CommandEvaluator(
+            OperationStore store,
+            @Nullable Keyspace shared,
+            CommandEngine engine,
+            ExecutionBudget budget) {
+        this.shared = shared;
         this.store = store;
         this.engine = engine;
         this.budget = budget;
     }
 
-    /**
-     * Evaluates an operation in one slot. Throws {@link StoppedException} if the budget ran out first.
-     *
-     * @param mayLeaveSlot whether the operation becomes a cross-slot transaction if it needs another slot
-     */
-    static Decision evaluate(
+    /** Evaluates an operation in the background or on a replica. Throws {@link StoppedException} if the budget ran out first. */
+    static Decision evaluateInSlot(
             Operation operation,
-            boolean mayLeaveSlot,
             OperationRows operationRows,
             CommandEngine engine,
             ExecutionBudget budget) {
@@ -132,7 +84,7 @@ public final class CommandEvaluator {
             return new Decision(operationRows, LEFT_SLOT);
         }
         RowKeyStore store = new RowKeyStore(operationRows, budget::isExhausted, operation.seed());
-        if (mayLeaveSlot) {
+        if (!operation.followsRedirection()) {
             store.stopAtOtherSlots();
         }
         try {
@@ -160,18 +112,32 @@ public final class CommandEvaluator {
             OperationStore store,
             CommandEngine engine,
             ExecutionBudget budget) {
+        return evaluate(request, store, null, engine, budget);
+    }
+
+    /** @param shared what a command or a run uses, if that has other commands before or after it */
+    static Reply evaluate(
+            DataRequest request,
+            OperationStore store,
+            @Nullable Keyspace shared,
+            CommandEngine engine,
+            ExecutionBudget budget) {
         if (store.exceedsTurn(request.action()) && !store.limits().inBackground()) {
             throw new StoppedException();
         }
-        CommandEvaluator evaluator =
-                new CommandEvaluator(store, engine, new SizeLimitedBudget(store, budget));
+        if (request.action().writes() && !request.action().isBuffered()) {
+            store.firstRows().forSingleVerb(request.id());
+        }
+        CommandEvaluator evaluator = new CommandEvaluator(store, shared, engine, budget);
         try {
             Reply reply = request.isOfWaiter()
                             && request.isCrossSlot()
                             && request.action() instanceof CommandAction command
                     ? evaluator.tryAllKeys(command)
                     : evaluator.run(request.action());
-            store.allRows().forEach(OperationRows::loadReplacedRows);
+            if (store.limits().inBackground()) {
+                store.allRows().forEach(OperationRows::loadReplacedRows);
+            }
             stopIfTooLarge(store);
             return reply;
         } catch (DamagedCollectionException e) {
@@ -196,9 +162,10 @@ public final class CommandEvaluator {
         long bytes = chunks.stream().mapToLong(chunk -> chunk.length).sum();
         OperationLimits limits = store.limits();
         return bytes > Math.min(limits.bounds().rowBytes(false), limits.memoryBytes() / 2)
-                ? new Decision(store.rows(), Reply.ok(), chunks, null)
+                ? new Decision(store.rows(), Reply.ok(), chunks, null, List.of())
                 : new Decision(
-                        store.rows(), Reply.ok().withBlock(CommandExecutor.join(chunks, store)));
+                        store.rows(),
+                        Reply.ok().withBlock(CommandExecutor.join(chunks, store::requireMemory)));
     }
 
     private static Reply tooLarge(OperationLimits limits) {
@@ -241,19 +208,49 @@ public final class CommandEvaluator {
 
     private Reply run(Action action) {
         if (action instanceof CommandAction command) {
-            return engine.call(command, store);
+            Args args = begin(command.args());
+            return Reply.ok()
+                    .withBlock(
+                            shared == null
+                                    ? engine.executor().execute(args, store, command.resp3())
+                                    : engine.executor().execute(args, shared, command.resp3()));
         }
-        if (action instanceof ScriptAction script) {
-            return engine.scripts().run(script, store, budget);
+        if (action instanceof RunAction run) {
+            return run(run);
         }
-        return action instanceof VerbAction verb
-                ? VerbExecutor.execute(verb, store)
-                : batch((BatchAction) action);
+        if (action instanceof BatchAction batch) {
+            return batch(batch);
+        }
+        store.beginCommand(action.keyCount(), action.writes(), true);
+        return action instanceof ScriptAction script
+                ? engine.scripts().run(script, store, new SizeLimitedBudget(store, budget))
+                : VerbExecutor.execute((VerbAction) action, store);
+    }
+
+    private Args begin(Args command) {
+        store.beginCommand(
+                command.keys().size(), command.writes(), !command.command().has(Flag.NO_TOUCH));
+        return command;
+    }
+
+    /** A run is executed wholly or not at all. */
+    private Reply run(RunAction run) {
+        CommandExecutor executor = engine.executor();
+        executor.beginOutput(run.resp3());
+        for (int i = 0; i < run.commands().size(); i++) {
+            if (!executor.tryAppend(
+                    begin(run.commands().get(i)),
+                    Objects.requireNonNull(shared),
+                    Evaluation.SHARED_BYTES_MAX)) {
+                throw new StoppedException();
+            }
+        }
+        return Reply.ok().withBlock(executor.takeOutput());
     }
 
     /** A blocking read of several slots that finds nothing learns where to wait from, as from a wait queue. */
     private Reply tryAllKeys(CommandAction command) {
-        Reply reply = engine.call(command, store);
+        Reply reply = run(command);
         Args args = command.args();
         if (command.writes()
                 || args.command().blocking() == null
@@ -331,14 +328,14 @@ public final class CommandEvaluator {
         return reply.with("at", before.size() + 1L);
     }
 
-    private static void stopIfTooLarge(OperationStore store) {
+    static void stopIfTooLarge(OperationStore store) {
         if (isTooLarge(store)) {
             throw new StoppedException();
         }
     }
 
     /** On the event loop, the values that were overwritten again count too, because they have taken time. */
-    static boolean isTooLarge(OperationStore store) {
+    private static boolean isTooLarge(OperationStore store) {
         WriteSize size = store.size();
         OperationLimits limits = store.limits();
         boolean fits = store.fitsIntoMessage(size);

@@ -2,268 +2,214 @@ package io.ringkv.node.core.execution.write;
 
 import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.record.Row;
-import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.config.NodeBounds;
-import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.Audience;
-import io.ringkv.node.core.execution.buffer.NewestRows;
-import io.ringkv.node.core.execution.buffer.OperationLimits;
-import io.ringkv.node.core.execution.buffer.OperationRows;
-import io.ringkv.node.core.execution.buffer.RowKeyStore;
-import io.ringkv.node.core.execution.buffer.SlotLogPosition;
-import io.ringkv.node.core.execution.script.CommandEngine;
-import io.ringkv.node.core.execution.script.TimeSliceBudget;
+import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
-import io.ringkv.node.core.storage.rows.AccessTimes;
-import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
-import io.ringkv.protocol.record.Version;
-import io.ringkv.redis.collection.StringLimits;
+import io.ringkv.redis.request.CommandAction;
+import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.Level;
 import io.ringkv.redis.request.Route;
-import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
-import java.util.function.BooleanSupplier;
-
-/** Runs the {@link CommandEvaluator} on the event loop, and passes its results and those from the background to the {@link Committer}. */
+/**
+ * Runs every operation on its primary: admits it, evaluates it within one time slice, and passes the result to the {@link Committer}. What
+ * cannot finish has no effect, and its {@link Outcome} says why.
+ */
 public final class CommandRunner {
     /** The reply to a blocked client's pop is also stored and replicated. */
     private static final int COPIES_PER_POP = 8;
 
-    private final Rows rows;
+    private final Evaluations evaluations;
+    private final SharedWrites shared;
+    private final WriteAdmission admission;
+    private final RequestIdCheck ids;
     private final Committer committer;
+    private final VerbCommitter verbs;
     private final Audience audience;
-    private final DurableView views;
-    private final OperationReplies replies;
-    private final ClusterClock clock;
-    private final NodeBounds bounds;
-
     private final LargeReplies largeReplies;
-    private final CommandEngine engine;
-    private final AccessTimes accessTimes;
-    private final GroupEvaluator group;
+    private final OperationReplies replies;
     private final BulkRequests bulkRequests = new BulkRequests();
     private WaiterGate waiterGate = WaiterGate.OPEN;
 
-    CommandRunner(
-            Rows rows,
-            Committer committer,
-            Audience audience,
-            DurableView views,
-            OperationReplies replies,
-            ClusterClock clock,
-            NodeBounds bounds,
-            LargeReplies largeReplies,
-            CommandEngine engine,
-            AccessTimes accessTimes,
-            GroupEvaluator group) {
-        this.group = group;
-        this.rows = rows;
-        this.committer = committer;
-        this.audience = audience;
-        this.views = views;
+    CommandRunner(WritePath writes, OperationReplies replies) {
+        this.evaluations = writes.evaluations;
+        this.shared = writes.shared;
+        this.admission = writes.admission;
+        this.ids = writes.ids;
+        this.committer = writes.committer;
+        this.verbs = writes.verbs;
+        this.audience = writes.messages;
+        this.largeReplies = writes.largeReplies;
         this.replies = replies;
-        this.clock = clock;
-        this.bounds = bounds;
-        this.largeReplies = largeReplies;
-        this.engine = engine;
-        this.accessTimes = accessTimes;
-    }
-
-    /**
-     * Evaluates the operation within one time slice.
-     *
-     * @param first the newest row of its first key, which the caller has read already; it may lack its value
-     */
-    public Outcome execute(long now, Operation operation, PrimaryRole role, @Nullable Row first) {
-        if (operation.request().isOfWaiter()) {
-            WaiterGate.Admission admission = waiterGate.admit(now, operation, role);
-            if (admission == WaiterGate.Admission.CONFLICT) {
-                finishWithConflict(now, operation, role);
-            }
-            if (admission != WaiterGate.Admission.RUN) {
-                return Outcome.DONE;
-            }
-        }
-        long nowMs = clock.millis(now);
-        NewestRows newest = new RowsWithUsage(rows, operation.slot(), accessTimes, now) {
-            @Override
-            public @Nullable Row find(Key key) {
-                boolean mayReadPart = !operation.isWrite() && key.equals(operation.key());
-                return mayReadPart
-                        ? rows.find(operation.slot(), key, Rows.Need.PART_OF_VALUE)
-                        : super.find(key);
-            }
-
-            @Override
-            public @Nullable Row findMetadata(Key key) {
-                return key.equals(operation.key()) ? first : super.findMetadata(key);
-            }
-        };
-        if (!isKnownToBeLong(now, operation)) {
-            OperationRows operationRows = newRows(newest, SlotLogPosition.of(role), nowMs);
-            if (committer.findsStoreFull(operation, role)) {
-                operationRows.markFull();
-            }
-            CommandEvaluator.Decision decision = GroupEvaluator.accepts(operation.request())
-                            || isAttemptForGroup(operation, role)
-                    ? group.evaluate(now, operation, operationRows)
-                    : evaluateNow(operation, operationRows);
-            if (decision != null
-                    && (decision.isRefused() || engine.libraryDraft().tryKeep())) {
-                return finish(now, operation, role, decision);
-            }
-            bulkRequests.wasTooLong(now, operation);
-        }
-        return operation.request().isCrossSlot()
-                ? Outcome.NEEDS_SLOTS_AND_TIME
-                : Outcome.NEEDS_TIME;
-    }
-
-    /** A blocked client's attempt is not ordered, because it has a request id, and may wait for its first slot. */
-    private boolean isAttemptForGroup(Operation operation, PrimaryRole role) {
-        return operation.request().isOfWaiter()
-                && operation.level() == Level.QUORUM
-                && views.hasConsistencyGroup()
-                && role.active()
-                && operation.action().keyCount() > 1
-                && !operation.action().isIn(operation.slot());
-    }
-
-    private static boolean waitsInSeveralSlots(Operation operation) {
-        return operation.request().isOfWaiter()
-                && operation
-                        .command()
-                        .args()
-                        .waitsInSeveralSlots(operation.request().database());
-    }
-
-    /** Throws {@link StoppedException} if the keys are in several slots, and there is no consistency group. */
-    public WaitedKeys waitedKeys(long now, Operation attempt, PrimaryRole role) {
-        OperationRows first = peek(now, role);
-        if (!waitsInSeveralSlots(attempt)) {
-            return new WaitedKeys(
-                    committer, first, List.of(), new RowKeyStore(first, () -> false, 0));
-        }
-        if (!isAttemptForGroup(attempt, role) || attempt.action().isLarge()) {
-            throw new StoppedException();
-        }
-        BooleanSupplier isExhausted = new TimeSliceBudget()::isExhausted;
-        GroupStore store =
-                group.newStore(now, attempt, new RowKeyStore(first, isExhausted, 0), isExhausted);
-        return new WaitedKeys(committer, first, store.others(), store);
-    }
-
-    private void finishWithConflict(long now, Operation attempt, PrimaryRole role) {
-        commit(
-                now,
-                attempt,
-                role,
-                new CommandEvaluator.Decision(peek(now, role), Reply.conflict()));
-    }
-
-    boolean isKnownToBeLong(long now, Operation operation) {
-        return operation.request().route().scope() == Route.Scope.BACKGROUND
-                || bulkRequests.isTooLong(now, operation);
-    }
-
-    boolean mayLeaveSlot(Operation operation) {
-        return !operation.followsRedirection();
     }
 
     public void admitWaitersWith(WaiterGate gate) {
         waiterGate = gate;
     }
 
-    WaiterGate waiterGate() {
-        return waiterGate;
-    }
-
-    StringLimits stringLimits() {
-        return bounds.strings();
-    }
-
-    CommandEngine engine() {
-        return engine;
-    }
-
-    /** Returns the rows of a slot for a short read outside of an operation. */
-    public OperationRows peek(long now, PrimaryRole role) {
-        return newRows(now, SlotLogPosition.of(role));
-    }
-
-    /** Returns the newest row of a key, which may be a tombstone. */
-    public @Nullable Row newestRow(int slot, Key key) {
-        return rows.find(slot, key);
-    }
-
-    private OperationRows newRows(long now, SlotLogPosition position) {
-        return newRows(
-                new RowsWithUsage(rows, position.slot(), accessTimes, now),
-                position,
-                clock.millis(now));
-    }
-
-    private OperationRows newRows(NewestRows newest, SlotLogPosition position, long nowMs) {
-        return new OperationRows(
-                newest,
-                position,
-                nowMs,
-                OperationLimits.onEventLoop(bounds, views.view().format()),
-                audience);
-    }
-
-    /** Returns null if the operation exceeds its time slice. */
-    private CommandEvaluator.@Nullable Decision evaluateNow(
-            Operation operation, OperationRows operationRows) {
-        try {
-            return CommandEvaluator.evaluate(
-                    operation,
-                    mayLeaveSlot(operation),
-                    operationRows,
-                    engine,
-                    new TimeSliceBudget());
-        } catch (StoppedException e) {
-            return null;
+    public Outcome execute(long now, Operation operation, PrimaryRole role) {
+        boolean isPlain = isPlain(now, operation, role);
+        if (isPlain && operation.isWrite() && shared.tryJoin(now, operation, role)) {
+            return Outcome.DONE;
         }
+        if (operation.isWrite() || role.rules().isEnabled(Rule.G9)) {
+            shared.commit();
+        }
+        if (operation.request().isRun() && !isPlain) {
+            return Outcome.NEEDS_SPLIT;
+        }
+        if (operation.isWrite()) {
+            evaluations.rows.flushIfLarge();
+        }
+        boolean needsRow = VerbCommitter.needsRow(operation);
+        Row row = needsRow ? verbs.newestRow(operation) : null;
+        Outcome outcome = admit(now, operation, role, row, isPlain);
+        if (outcome != null) {
+            return outcome;
+        }
+        long nowMs = evaluations.millis(now);
+        row = needsRow ? verbs.prepare(operation, role, row, nowMs) : null;
+        Evaluation evaluation = new Evaluation(evaluations, now, nowMs, operation, role);
+        if (needsRow) {
+            evaluation.remember(operation.key(), row);
+        }
+        if (isPlain) {
+            evaluation.share();
+        } else if (admission.findsStoreFull(operation, role)) {
+            evaluation.rows().markFull();
+        }
+        return evaluate(now, evaluation, operation);
     }
 
     /**
-     * Executes a read on this node's replica, for consistency level one. Returns null if it exceeds
-     * its time slice, because only the primary can keep the slot unchanged for longer.
+     * Whether the operation consists of commands that may share their buffer with others. Then nothing must refuse them. Nor must anybody get
+     * keyspace notifications, which are derived from the rows that each command replaces.
      */
-    public @Nullable Reply readReplica(long now, Operation operation, Rules rules) {
-        CommandEvaluator.Decision decision = evaluateNow(
-                operation,
-                newRows(now, new SlotLogPosition(operation.slot(), 0, 0, Version.NONE, rules)));
-        return decision == null || decision.hasLeftSlot() ? null : decision.reply();
+    private boolean isPlain(long now, Operation operation, PrimaryRole role) {
+        DataRequest request = operation.request();
+        if (!operation.isWrite()) {
+            return request.isRun() && replies.canHold(Evaluation.SHARED_BYTES_MAX);
+        }
+        boolean hasNoOptions = request.isRun()
+                || operation.action() instanceof CommandAction
+                        && operation.level() == Level.QUORUM
+                        && (request.isOfWaiter()
+                                ? isUncontended(operation)
+                                : request.origin().isDefault());
+        return hasNoOptions
+                && audience.keyEvents().isEmpty()
+                && admission.admitsAnyWrite(now, role)
+                && !isKnownToBeLong(now, operation);
     }
 
-    private Outcome finish(
-            long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
-        if (!decision.hasLeftSlot()) {
-            commit(now, operation, role, decision);
+    private boolean isUncontended(Operation attempt) {
+        return attempt.request().id() != null
+                && attempt.action().isIn(attempt.slot())
+                && waiterGate.isUncontended(attempt);
+    }
+
+    /** Returns null if the operation may be evaluated. */
+    private @Nullable Outcome admit(
+            long now, Operation operation, PrimaryRole role, @Nullable Row row, boolean isPlain) {
+        // A refusal says that nothing was written, so the retry of an applied write is recognized
+        // first.
+        if (operation.isWrite()
+                && (!ids.admit(now, operation, role, row)
+                        || !isPlain && admission.refuseIfNotAdmitted(now, operation, role))) {
             return Outcome.DONE;
         }
-        if (waitsInSeveralSlots(operation)) {
-            // Its node then tries the keys one by one.
-            finishWithConflict(now, operation, role);
-            return Outcome.DONE;
+        if (operation.request().isOfWaiter()) {
+            WaiterGate.Admission admitted = waiterGate.admit(now, operation, role);
+            if (admitted == WaiterGate.Admission.CONFLICT) {
+                commitConflict(now, operation, role);
+            }
+            if (admitted != WaiterGate.Admission.RUN) {
+                return Outcome.DONE;
+            }
+            if (!evaluations.spansGroup(operation, role)
+                    && !operation.action().isIn(operation.slot())) {
+                return leaveSlot(now, operation, role, Outcome.NEEDS_SLOTS);
+            }
         }
-        return decision.reply().equals(CommandEvaluator.LONG_IN_SEVERAL_SLOTS)
+        if (!isKnownToBeLong(now, operation)) {
+            return null;
+        }
+        return operation.request().isCrossSlot()
                 ? Outcome.NEEDS_SLOTS_AND_TIME
-                : Outcome.NEEDS_SLOTS;
+                : Outcome.NEEDS_TIME;
     }
 
-    private void commit(
-            long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
+    private boolean isKnownToBeLong(long now, Operation operation) {
+        return operation.request().route().scope() == Route.Scope.BACKGROUND
+                || bulkRequests.isTooLong(now, operation);
+    }
+
+    private Outcome evaluate(long now, Evaluation evaluation, Operation operation) {
+        ReadCounts.Mark before = evaluations.readCounts.mark();
+        Reply reply = evaluation.tryEvaluate(operation);
+        if (reply != null
+                && operation.isWrite()
+                && evaluation.isOpen()
+                && shared.tryKeep(evaluation, operation, reply)) {
+            return Outcome.DONE;
+        }
+        if (reply != null
+                && evaluation.tryClose()
+                && (!reply.isOk() || evaluations.engine.libraryDraft().tryKeep())) {
+            Decision decision =
+                    new Decision(evaluation.store(), evaluation.marked(operation, reply));
+            commit(now, operation, evaluation.role(), decision);
+            return Outcome.DONE;
+        }
+        if (operation.request().isRun()) {
+            evaluations.readCounts.reset(before);
+            return Outcome.NEEDS_SPLIT;
+        }
+        if (evaluation.store().hasLeftSlot()) {
+            return leaveSlot(now, operation, evaluation.role(), Outcome.NEEDS_SLOTS);
+        }
+        if (evaluation.crossesSlots(operation)) {
+            return leaveSlot(now, operation, evaluation.role(), Outcome.NEEDS_SLOTS_AND_TIME);
+        }
+        bulkRequests.wasTooLong(now, operation);
+        return Outcome.NEEDS_TIME;
+    }
+
+    private Outcome leaveSlot(long now, Operation operation, PrimaryRole role, Outcome outcome) {
+        if (!operation.waitsInSeveralSlots()) {
+            return outcome;
+        }
+        // Its node then tries the keys one by one.
+        commitConflict(now, operation, role);
+        return Outcome.DONE;
+    }
+
+    private void commitConflict(long now, Operation attempt, PrimaryRole role) {
+        commit(now, attempt, role, new Decision(evaluations.peek(now, role), Reply.conflict()));
+    }
+
+    /** Commits the result of an operation that was evaluated in the background, unless the slot can no longer accept the write. */
+    Outcome commitFromBackground(
+            long now, Operation operation, PrimaryRole role, Decision decision) {
+        if (operation.isWrite() && admission.refuseIfNotAdmitted(now, operation, role)) {
+            return Outcome.DONE;
+        }
+        if (decision.hasLeftSlot()) {
+            return leaveSlot(now, operation, role, Outcome.NEEDS_SLOTS);
+        }
+        if (operation.touchesKeys()) {
+            decision.rows().forEachKey(key -> evaluations.accessTimes.recordAccess(now, key));
+        }
+        commit(now, operation, role, decision);
+        return Outcome.DONE;
+    }
+
+    private void commit(long now, Operation operation, PrimaryRole role, Decision decision) {
         long replyBytes = decision.reply().blockBytes();
         boolean isLargePop = replyBytes > MemoryBudget.SMALL_BYTES
                 && operation.isWrite()
@@ -274,40 +220,15 @@ public final class CommandRunner {
                         replyBytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0))) {
             return;
         }
-        recordAccesses(now, operation, decision.rows());
-        for (SlotBuffer other : decision.others()) {
-            recordAccesses(now, operation, other.rows());
-        }
-        if (operation.isWrite() && !operation.action().isBuffered()) {
-            Row previous = rows.peekWithoutValue(operation.slot(), operation.key());
-            committer.commitPagedChange(operation, role, previous, decision);
-        } else if (operation.isWrite()) {
-            committer.commitDecision(operation, role, decision);
-        } else {
+        if (!operation.isWrite()) {
             Reply reply = decision.chunks().isEmpty()
                     ? decision.reply()
                     : largeReplies.store(now, operation, decision.chunks());
             committer.commitRead(operation, role, decision, reply);
+        } else if (operation.action().isBuffered()) {
+            committer.commitWrite(operation, role, decision);
+        } else {
+            verbs.commit(operation, role, decision);
         }
-    }
-
-    private void recordAccesses(long now, Operation operation, OperationRows used) {
-        used.forEachKey(key -> {
-            // The first key was recorded before the evaluation.
-            if (!key.equals(operation.key()) && operation.touchesKeys()) {
-                accessTimes.recordAccess(now, key);
-            }
-        });
-    }
-
-    /**
-     * Writes the result of an operation that was evaluated in the background, unless the slot can no longer accept the
-     * write.
-     */
-    Outcome writeIfPossible(
-            long now, Operation operation, PrimaryRole role, CommandEvaluator.Decision decision) {
-        return !operation.isWrite() || committer.admit(now, operation, role)
-                ? finish(now, operation, role, decision)
-                : Outcome.DONE;
     }
 }

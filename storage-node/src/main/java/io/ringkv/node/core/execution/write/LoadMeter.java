@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.write;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.cluster.ShardLoad;
 import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.redis.request.RunAction;
 
 import java.util.function.LongSupplier;
@@ -44,11 +45,13 @@ public final class LoadMeter {
             countOrdered(operation.connection(), operation.slot(), openSlot);
             return;
         }
+        Key[] keys = operation.keys();
         int key = 0;
         for (int i = 0; i < run.commands().size(); i++) {
             long before = transactions;
-            for (int end = key + run.commands().get(i).keys().size(); key < end; key++) {
-                countOrdered(operation.connection(), operation.keys().slot(key), openSlot);
+            int end = Math.min(keys.length, key + run.commands().get(i).keys().size());
+            for (; key < end; key++) {
+                countOrdered(operation.connection(), keys[key].slot(), openSlot);
             }
             transactions = Math.min(transactions, before + 1);
         }

@@ -8,29 +8,27 @@ import io.ringkv.redis.tree.Page;
 
 import org.jspecify.annotations.Nullable;
 
-/** The rows of one slot of this shard, for an operation on the event loop. */
+/** The rows of this shard, for an operation on the event loop. */
 class LocalRows implements NewestRows {
-    private final Rows source;
-    private final int slotNumber;
+    private final Rows rows;
 
-    LocalRows(Rows source, int slotNumber) {
-        this.source = source;
-        this.slotNumber = slotNumber;
+    LocalRows(Rows rows) {
+        this.rows = rows;
     }
 
     @Override
     public @Nullable Row find(Key key) {
-        return source.find(slotNumber, key);
+        return rows.find(key.slot(), key);
     }
 
     @Override
     public @Nullable Row findMetadata(Key key) {
-        return source.find(slotNumber, key, Rows.Need.METADATA);
+        return rows.find(key.slot(), key, Rows.Need.METADATA);
     }
 
     @Override
     public @Nullable Page readPage(Key key) {
-        return source.readPage(slotNumber, key);
+        return rows.readPage(key.slot(), key);
     }
 
     @Override

@@ -12,6 +12,8 @@ import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Staging;
 import io.ringkv.node.core.execution.script.BackgroundBudget;
 import io.ringkv.node.core.execution.script.CommandEngine;
+import io.ringkv.node.core.execution.script.LibraryStates;
+import io.ringkv.node.core.execution.script.Scripts;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -38,7 +40,6 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * The operations that exceed their time slice of an event loop turn. Each is evaluated on a background thread, and
@@ -46,17 +47,12 @@ import java.util.function.Supplier;
  * the lock; that is safe because none of its changes has been written yet.
  */
 public final class LongOperations {
-    /** Notified when an operation restarts, and when the operations that wait for its slot can continue. */
-    public interface Listener {
-        /** The operation restarts, ahead of all operations that wait for its slot. */
-        void restart(long now, Operation operation);
-
-        /** The operation needs another slot, and has had no effect. */
-        void leftSlot(Operation operation, PrimaryRole role);
-
-        /** A slot was unlocked, so the operations that waited for it can continue. */
-        void slotUnlocked(long now);
-    }
+    /**
+     * An operation that no longer needs its slot.
+     *
+     * @param outcome {@link Outcome#NOT_NOW} if it must restart, ahead of all operations that wait for its slot
+     */
+    public record Ended(Operation operation, PrimaryRole role, Outcome outcome) {}
 
     /** The other requests of its slot wait too, and should not time out. */
     private static final long MEMORY_WAIT_NANOS_MAX = 2_000_000_000L;
@@ -82,13 +78,20 @@ public final class LongOperations {
     private final DurableView views;
     private final ClusterClock clock;
     private final OperationReplies replies;
+    private final WriteAdmission admission;
     private final Committer committer;
+    private final CommandRunner commands;
+    private final Scripts scripts;
+    private final LibraryStates libraries;
 
     /** The locked slots, in the order in which they were locked. */
     private final Map<Integer, SlotLock> locks = new LinkedHashMap<>();
 
     /** The locks whose operations are evaluated, and are written in steps. There are no more of them than threads. */
     private final Set<SlotLock> writing = new LinkedHashSet<>();
+
+    /** By slot. These stay locked until the router has taken them, so that no request overtakes one that returns. */
+    private final Map<Integer, Ended> ended = new LinkedHashMap<>();
 
     /** The engines that no thread is using. */
     private final Deque<CommandEngine> idleEngines = new ArrayDeque<>();
@@ -98,30 +101,29 @@ public final class LongOperations {
 
     private IntConsumer onUnlock = slot -> {};
     private boolean stopping;
-    private @Nullable CommandRunner commands;
-    private @Nullable Supplier<CommandEngine> newEngine;
-    private @Nullable Listener listener;
 
     LongOperations(
             NodePorts ports,
-            BackgroundRunner runner,
+            WritePath writes,
             NodeBounds bounds,
             Rows rows,
-            KeyLists keyLists,
             DurableView views,
             ClusterClock clock,
-            OperationReplies replies,
-            Committer committer) {
-        this.runner = runner;
+            OperationReplies replies) {
+        this.runner = writes.background;
         this.threads = ports.background().concurrency();
         this.account = ports.memory();
         this.bounds = bounds;
         this.rows = rows;
-        this.keyLists = keyLists;
+        this.keyLists = writes.keyLists;
         this.views = views;
         this.clock = clock;
         this.replies = replies;
-        this.committer = committer;
+        this.admission = writes.admission;
+        this.committer = writes.committer;
+        this.commands = writes.commands;
+        this.scripts = writes.engine.scripts();
+        this.libraries = writes.libraries;
     }
 
     /** An operation that has locked its slot. Its attempt is delayed while too many others are running, or memory is short. */
@@ -140,7 +142,8 @@ public final class LongOperations {
         long waitedUntil;
 
         /** Set once the operation is evaluated, if it is too large to be written at once. */
-        CommandEvaluator.@Nullable Decision staged;
+        @Nullable
+        Decision staged;
 
         @Nullable
         Attempt attempt;
@@ -180,13 +183,13 @@ public final class LongOperations {
         private final SlotLock slotLock;
         private final long nowMs;
         private final CommandEngine engine;
-        private final boolean mayLeaveSlot;
+
         private final boolean findsStoreFull;
 
         /** The expired values that must be deleted although the operation writes nothing (rule G6). */
         private final Deque<Map.Entry<Key, Row>> expired = new ArrayDeque<>(0);
 
-        private CommandEvaluator.@Nullable Decision decision;
+        private @Nullable Decision decision;
 
         /** @param nowMs the single timestamp at which the whole operation happens (rule G6) */
         Attempt(SlotLock slotLock, long nowMs) {
@@ -194,9 +197,10 @@ public final class LongOperations {
             this.nowMs = nowMs;
             CommandEngine idleEngine = idleEngines.poll();
             this.slotLock = slotLock;
-            this.mayLeaveSlot = Objects.requireNonNull(commands).mayLeaveSlot(slotLock.operation);
-            this.findsStoreFull = committer.findsStoreFull(slotLock.operation, slotLock.role);
-            this.engine = idleEngine == null ? Objects.requireNonNull(newEngine).get() : idleEngine;
+
+            this.findsStoreFull = admission.findsStoreFull(slotLock.operation, slotLock.role);
+            this.engine =
+                    idleEngine == null ? new CommandEngine(bounds, account, libraries) : idleEngine;
         }
 
         @Override
@@ -206,7 +210,7 @@ public final class LongOperations {
             }
             release(slotLock);
             replies.complete(slotLock.operation, ScriptKill.replyTo(slotLock.operation.action()));
-            Objects.requireNonNull(listener).slotUnlocked(now);
+            end(slotLock, Outcome.DONE);
             return true;
         }
 
@@ -217,7 +221,7 @@ public final class LongOperations {
                 do {
                     // The rows of few keys are rarely deferred, which would take a second
                     // evaluation.
-                    CommandEvaluator.Decision evaluated =
+                    Decision evaluated =
                             action.writes() && action.keyCount() <= bounds.rowsPerTurn()
                                     ? evaluateInPlace(core)
                                     : null;
@@ -236,11 +240,11 @@ public final class LongOperations {
         }
 
         /** Returns null if the operation must copy the pages that it changes. */
-        private CommandEvaluator.@Nullable Decision evaluateInPlace(Background.CoreAccess core) {
+        private @Nullable Decision evaluateInPlace(Background.CoreAccess core) {
             OperationRows buffer = newRows(core);
             buffer.allowOverwriting();
             try {
-                CommandEvaluator.Decision result = evaluate(core, buffer);
+                Decision result = evaluate(core, buffer);
                 return !result.isRefused() && Staging.mustCopyPages(buffer) ? null : result;
             } catch (StoppedException e) {
                 if (Staging.mustCopyPages(buffer)) {
@@ -263,11 +267,9 @@ public final class LongOperations {
             return buffer;
         }
 
-        private CommandEvaluator.Decision evaluate(
-                Background.CoreAccess core, OperationRows buffer) {
-            return CommandEvaluator.evaluate(
+        private Decision evaluate(Background.CoreAccess core, OperationRows buffer) {
+            return CommandEvaluator.evaluateInSlot(
                     slotLock.operation,
-                    mayLeaveSlot,
                     buffer,
                     engine,
                     new BackgroundBudget(core, () -> Staging.mustCopyPages(buffer)));
@@ -277,10 +279,7 @@ public final class LongOperations {
         public void onFinished(long now) {
             super.onFinished(now);
             running--;
-            Objects.requireNonNull(commands)
-                    .engine()
-                    .scripts()
-                    .takeFrom(engine.scripts(), slotLock.operation.action());
+            scripts.takeFrom(engine.scripts(), slotLock.operation.action());
             idleEngines.push(engine);
             if (slotLock.attempt != this) {
                 cancel();
@@ -310,15 +309,15 @@ public final class LongOperations {
         }
     }
 
-    /** Must be called once, before the first operation. */
-    public void setListener(Listener newListener) {
-        listener = newListener;
+    public boolean hasEnded() {
+        return !ended.isEmpty();
     }
 
-    /** Must be called once, before the first operation. */
-    void writeWith(CommandRunner newCommands, Supplier<CommandEngine> engines) {
-        newEngine = engines;
-        commands = newCommands;
+    /** Unlocks the slots of the operations that have ended, and returns those. */
+    public List<Ended> takeEnded() {
+        List<Ended> all = List.copyOf(ended.values());
+        ended.clear();
+        return all;
     }
 
     void onUnlock(IntConsumer action) {
@@ -336,7 +335,7 @@ public final class LongOperations {
 
     /** Whether an operation has locked the slot. */
     public boolean isLocked(int slot) {
-        return !locks.isEmpty() && locks.containsKey(slot);
+        return !locks.isEmpty() && locks.containsKey(slot) || hasEnded() && ended.containsKey(slot);
     }
 
     /** Locks the slot for an operation, which then waits for a thread. The admission of requests bounds their number. */
@@ -372,20 +371,24 @@ public final class LongOperations {
         onUnlock.accept(lock.operation.slot());
     }
 
-    private void finish(long now, SlotLock lock, CommandEvaluator.@Nullable Decision decision) {
+    private void end(SlotLock lock, Outcome outcome) {
+        ended.put(lock.operation.slot(), new Ended(lock.operation, lock.role, outcome));
+    }
+
+    private void finish(long now, SlotLock lock, @Nullable Decision decision) {
         release(lock);
         if (!isStillValid(lock)) {
-            Objects.requireNonNull(listener).restart(now, lock.operation);
+            end(lock, Outcome.NOT_NOW);
         } else if (decision == null) {
-            replies.complete(lock.operation, timeoutError(lock));
+            failAsTimedOut(lock);
         } else {
-            Outcome outcome = Objects.requireNonNull(commands)
-                    .writeIfPossible(now, lock.operation, lock.role, decision);
-            if (outcome != Outcome.DONE) {
-                Objects.requireNonNull(listener).leftSlot(lock.operation, lock.role);
-            }
+            end(lock, commands.commitFromBackground(now, lock.operation, lock.role, decision));
         }
-        Objects.requireNonNull(listener).slotUnlocked(now);
+    }
+
+    private void failAsTimedOut(SlotLock lock) {
+        replies.complete(lock.operation, timeoutError(lock));
+        end(lock, Outcome.DONE);
     }
 
     private Reply timeoutError(SlotLock lock) {
@@ -399,9 +402,9 @@ public final class LongOperations {
         return lock.operation.action().hasScript() ? TOO_LONG : COMMAND_TOO_LONG;
     }
 
-    /** Whether an operation can append more of its pages in the next turn. */
+    /** Whether an operation can append more of its pages in the next turn, or has ended. */
     public boolean hasPendingWork() {
-        return nextToStage() != null;
+        return hasEnded() || nextToStage() != null;
     }
 
     private @Nullable SlotLock nextToStage() {
@@ -419,7 +422,7 @@ public final class LongOperations {
         if (lock == null) {
             return;
         }
-        CommandEvaluator.Decision decision = Objects.requireNonNull(lock.staged);
+        Decision decision = Objects.requireNonNull(lock.staged);
         Attempt attempt = Objects.requireNonNull(lock.attempt);
         Staging staging = decision.staging();
         if (attempt.hasManyExpired() && isStillValid(lock)) {
@@ -433,7 +436,7 @@ public final class LongOperations {
             lock.position = SlotLogPosition.of(lock.role);
         } else {
             release(lock);
-            Objects.requireNonNull(listener).slotUnlocked(now);
+            end(lock, Outcome.DONE);
         }
         startNext(now);
     }
@@ -448,9 +451,9 @@ public final class LongOperations {
         locks.values().forEach(each -> each.advanceTo(now));
         for (SlotLock lock : releaseIf(each -> each.hasTimedOut(now) || !isStillValid(each))) {
             if (lock.hasTimedOut(now)) {
-                replies.complete(lock.operation, timeoutError(lock));
+                failAsTimedOut(lock);
             } else {
-                Objects.requireNonNull(listener).restart(now, lock.operation);
+                end(lock, Outcome.NOT_NOW);
             }
         }
         startNext(now);

@@ -97,7 +97,12 @@ public final class WriteAdmission {
         return hasSpace(role)
                 && hasSpaceForIds(role)
                 && canReplicate(now, role)
-                && replies.canHold(WriteGroups.BYTES_MAX);
+                && replies.canHold(Evaluation.SHARED_BYTES_MAX);
+    }
+
+    /** Whether the operation has a script, which must be told that the store is full. */
+    boolean findsStoreFull(Operation operation, PrimaryRole role) {
+        return operation.action().hasScript() && !hasSpace(role);
     }
 
     /** Whether the slot's replicas have space for more values. */
@@ -109,6 +114,15 @@ public final class WriteAdmission {
 
     public boolean hasSpaceForIds(PrimaryRole role) {
         return hasSpaceForIds(role, 1);
+    }
+
+    boolean hasSpaceForIds(List<SlotBuffer> slots) {
+        for (int i = 0; i < slots.size(); i++) {
+            if (!hasSpaceForIds(slots.get(i).role)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     boolean hasSpaceForIds(PrimaryRole role, int count) {
@@ -219,15 +233,11 @@ public final class WriteAdmission {
     }
 
     /** Refuses an operation by its result: a command such as EXPIRE or GETEX may or may not need space. */
-    boolean refuseIfCannotStore(
-            Operation operation,
-            PrimaryRole role,
-            List<OperationRows.Written> written,
-            OperationRows result) {
+    boolean refuseIfCannotStore(Operation operation, PrimaryRole role, OperationRows result) {
         boolean overwritesId = false;
         boolean hasString = false;
         boolean hasCollection = false;
-        for (OperationRows.Written each : written) {
+        for (OperationRows.Written each : result.written()) {
             overwritesId |= each.before() != null && each.before().requestId() != null;
             hasString |= each.row().type() == ValueType.STRING;
             hasCollection |= each.row().holdsCollection();

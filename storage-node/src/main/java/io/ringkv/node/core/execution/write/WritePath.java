@@ -5,6 +5,10 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.execution.append.DeferredWrites;
+import io.ringkv.node.core.execution.append.InternalWrites;
+import io.ringkv.node.core.execution.append.SlotLog;
+import io.ringkv.node.core.execution.append.UncommittedMessages;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.execution.script.CommandEngine;
@@ -20,7 +24,7 @@ import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.node.core.storage.slot.StoreCapacity;
 
-/** Builds the components through which a primary writes: the evaluators, the committer, and the log below it. */
+/** Builds the components through which a primary reads and writes: the evaluators, the committer, and the log below it. */
 public final class WritePath {
 
     public final RequestIds requestIds;
@@ -40,9 +44,11 @@ public final class WritePath {
     public final LongOperations longOperations;
     public final ReadCounts readCounts = new ReadCounts();
     public final LoadMeter load;
+    public final Evaluations evaluations;
+    public final SharedWrites shared;
     public final CommandRunner commands;
-    public final WriteGroups groups;
-    public final Writes single;
+    final RequestIdCheck ids;
+    final VerbCommitter verbs;
 
     public WritePath(
             NodeBounds bounds,
@@ -72,33 +78,18 @@ public final class WritePath {
         log = new SlotLog(rows, keyLists, roles, requestIds, bounds.peerBacklogBytes());
         internal = new InternalWrites(rows, log, messages, clock);
         deferred = new DeferredWrites(rows, log, internal, bounds);
-        committer = new Committer(
-                log, admission, requestIds, replyCache, messages, internal, reads, replies);
+        ids = new RequestIdCheck(requestIds, admission, reads, replies);
+        committer = new Committer(log, admission, replyCache, messages, internal, reads, replies);
+        verbs = new VerbCommitter(rows, this, reads, replies);
         libraries = new LibraryStates(ports.memory(), bounds.scriptBytes());
         engine = new CommandEngine(bounds, ports.memory(), libraries);
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
-        background = new BackgroundRunner(ports, bounds, views, messages);
-        longOperations = new LongOperations(
-                ports, background, bounds, rows, keyLists, views, clock, replies, committer);
         load = new LoadMeter(ports.network()::cpuNanos);
-        GroupEvaluator consistencyGroup = new GroupEvaluator(
-                roles, rows, accessTimes, messages, engine, this::isLocked, readCounts, load);
-        commands = new CommandRunner(
-                rows,
-                committer,
-                messages,
-                views,
-                replies,
-                clock,
-                bounds,
-                largeReplies,
-                engine,
-                accessTimes,
-                consistencyGroup);
-        longOperations.writeWith(
-                commands, () -> new CommandEngine(bounds, ports.memory(), libraries));
-        groups = new WriteGroups(commands, committer, consistencyGroup, accessTimes, readCounts);
-        single = new Writes(rows, committer, internal, commands, replies, clock);
+        evaluations = new Evaluations(this, roles, rows, accessTimes, views, clock, bounds);
+        shared = new SharedWrites(this);
+        commands = new CommandRunner(this, replies);
+        background = new BackgroundRunner(ports, bounds, views, messages);
+        longOperations = new LongOperations(ports, this, bounds, rows, views, clock, replies);
     }
 
     /**

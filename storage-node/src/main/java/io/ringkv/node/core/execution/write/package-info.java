@@ -1,4 +1,4 @@
-/** Evaluates commands and writes on the primary, and appends their changes to the slot's log. */
+/** Evaluates the operations of a primary, and commits their results. */
 @NullMarked
 package io.ringkv.node.core.execution.write;
 

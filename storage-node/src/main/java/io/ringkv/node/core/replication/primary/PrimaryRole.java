@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.primary;
 
+import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -266,6 +267,11 @@ public final class PrimaryRole extends WriteQuorum {
     /** Returns the version of the slot's newest record, or of the start of this term. */
     public Version newest() {
         return new Version(term(), lastSequence());
+    }
+
+    /** Returns the sequence that must be committed before a reply based on this row may be sent. */
+    public long sequenceToAwait(@Nullable Row row) {
+        return row != null && row.term() == term() ? row.sequence() : 0;
     }
 
     /** Records that this node has fsynced the state with which this term started. */

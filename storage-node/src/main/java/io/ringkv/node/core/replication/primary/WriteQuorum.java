@@ -10,6 +10,8 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.request.Level;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,10 +27,13 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     private final QuorumTracker tracker;
     private final OperationReplies replies;
     private final Rules rules;
-    private final PendingWrites pending = new PendingWrites(Level.QUORUM);
+
+    /** Null outside the busy list. Most writes of a run have their reply in another slot, and so save a cache miss. */
+    private @Nullable PendingWrites pending;
+
     private long lastSequence;
     private long committed = QuorumTracker.NOTHING;
-    private boolean inBusyList;
+
     private boolean inheritsWrites;
     private long oldestInheritedWriteAt = Long.MAX_VALUE;
 
@@ -55,7 +60,9 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
      * the row of such a write, even if that is a tombstone (rule D1).
      */
     public long committedBeforeWritesAtLevelAll() {
-        return Math.min(committed, pending.firstSequenceAt(Level.ALL) - 1);
+        return pending == null
+                ? committed
+                : Math.min(committed, pending.firstSequenceAt(Level.ALL) - 1);
     }
 
     /** Returns the safety rules of this node. */
@@ -87,12 +94,12 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
 
     /** Adds a new write with its version. */
     public void add(PendingWrite write) {
-        if (!inBusyList) {
-            inBusyList = true;
+        if (pending == null) {
+            pending = new PendingWrites(Level.QUORUM);
             addToBusyList();
         }
-        replies.hold(write.success());
         pending.add(write);
+        replies.hold(write.success());
     }
 
     /** Adds a retried write. If enough replicas already have it, the reply is sent at once. */
@@ -110,7 +117,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
      */
     public void inheritWritesFrom(WriteQuorum before) {
         inheritsWrites = true;
-        for (PendingWrite write : before.pending.removeAll()) {
+        for (PendingWrite write : before.removeAll()) {
             oldestInheritedWriteAt =
                     Math.min(oldestInheritedWriteAt, write.operation().arrivedAt());
             replies.release(write.success());
@@ -199,11 +206,11 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
      * any more.
      */
     public boolean expire(long now) {
-        if (!idle()) {
+        if (pending != null && !pending.isEmpty()) {
             pending.removeIf(write -> replyIfTimedOut(write, now));
         }
-        inBusyList = !idle();
-        return !inBusyList;
+        pending = idle() ? null : pending;
+        return pending == null;
     }
 
     private boolean replyIfTimedOut(PendingWrite write, long now) {
@@ -229,20 +236,24 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
                         .with("need", need));
     }
 
+    private List<PendingWrite> removeAll() {
+        return pending == null ? List.of() : pending.removeAll();
+    }
+
     void failPending() {
         String text =
                 "this node is no longer the primary of the key; the write may have taken effect."
                         + " Read the key, or repeat the request with the same --request-id";
-        pending.removeAll().forEach(write -> failAsUnknown(write, ErrorCode.TERM_ENDED, text));
+        removeAll().forEach(write -> failAsUnknown(write, ErrorCode.TERM_ENDED, text));
     }
 
     /** Prefetches the objects that the reply to a write needs. */
     public long prefetchForReply() {
-        return committed + tracker.matchSequence(selfIndex) + (pending.isEmpty() ? 0 : 1);
+        return committed + tracker.matchSequence(selfIndex) + (idle() ? 0 : 1);
     }
 
     /** Whether no write waits for its replicas. */
     public boolean idle() {
-        return pending.isEmpty();
+        return pending == null || pending.isEmpty();
     }
 }

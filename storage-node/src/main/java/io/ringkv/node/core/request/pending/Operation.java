@@ -1,9 +1,9 @@
 package io.ringkv.node.core.request.pending;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.request.model.Forwarded;
-import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
@@ -14,12 +14,12 @@ import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.Level;
 import io.ringkv.redis.request.Route;
-import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.request.Timeout;
 import io.ringkv.redis.request.WaiterAttempt;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -28,6 +28,7 @@ import java.util.function.Consumer;
  *
  * @param connection the connection for the reply
  * @param sequence the request's number on that connection
+ * @param keys see {@link #keysOf}
  * @param arrivedAt monotonic nanoseconds
  * @param deadline monotonic nanoseconds; an operation that is still undecided at this time fails
  * @param forwarded set once the client's node has sent the request to a primary, which may be itself; it is then not forwarded again
@@ -39,7 +40,7 @@ public record Operation(
         long connection,
         long sequence,
         DataRequest request,
-        HashedKeys keys,
+        Key[] keys,
         long arrivedAt,
         long deadline,
         @Nullable Forwarded forwarded,
@@ -47,12 +48,29 @@ public record Operation(
         @Nullable RetryState retry,
         @Nullable Consumer<Reply> onReply) {
 
+    /** The data of more keys would not stay in the CPU cache between its prefetch and its use. */
+    public static final int HASHED_KEYS_MAX = 128;
+
+    /** Hashes the keys of a command or a run, for the prefetch and the execution. Of other requests, it takes the one that decides the slot. */
+    public static Key[] keysOf(DataRequest request) {
+        Action action = request.action();
+        if (!(action instanceof CommandAction) && !request.isRun()) {
+            return new Key[] {new Key(request.slot(), action.key())};
+        }
+        List<byte[]> names = action.keys();
+        Key[] keys = new Key[Math.min(HASHED_KEYS_MAX, names.size())];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = new Key(Slots.of(request.database(), names.get(i)), names.get(i));
+        }
+        return keys;
+    }
+
     public int slot() {
-        return keys.slot(0);
+        return keys[0].slot();
     }
 
     public Key key() {
-        return keys.key(0);
+        return keys[0];
     }
 
     public Action action() {
@@ -71,7 +89,12 @@ public record Operation(
 
     /** Returns the number of commands of a run; otherwise 1. */
     public int commandCount() {
-        return action() instanceof RunAction run ? run.commands().size() : 1;
+        return request.commandCount();
+    }
+
+    /** Whether this is the attempt of a blocked client that waits for keys of several slots. */
+    public boolean waitsInSeveralSlots() {
+        return request.isOfWaiter() && command().args().waitsInSeveralSlots(request.database());
     }
 
     public Level level() {
@@ -129,7 +152,7 @@ public record Operation(
                 connection,
                 sequence,
                 part,
-                HashedKeys.of(part),
+                keysOf(part),
                 arrivedAt + index,
                 Math.max(deadline, arrivedAt + timeoutNanos),
                 null,

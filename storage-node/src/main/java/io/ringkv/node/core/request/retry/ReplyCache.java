@@ -168,9 +168,9 @@ public final class ReplyCache {
         return found != null && rules.isEnabled(Rule.R3) ? OVERTAKEN : null;
     }
 
-    /** Whether the last request of the attempt's client that was executed here has this number, and its reply is kept. */
-    public boolean follows(Attempt attempt, long predecessor) {
-        return use(attempt.session()).lastExecutedOf(attempt.client()) == predecessor;
+    /** Returns the number of the last request of the attempt's client that was executed here, and whose reply is kept; 0 if there is none. */
+    public long newestOf(Attempt attempt) {
+        return use(attempt.session()).lastExecutedOf(attempt.client());
     }
 
     public boolean isReleased(Attempt attempt) {

@@ -161,7 +161,7 @@ public final class WaitQueues implements WaiterGate {
         WaitedKeys read;
         Args resolved;
         try {
-            read = requests.writes.commands.waitedKeys(now, attempt, role);
+            read = requests.writes.evaluations.waitedKeys(now, attempt, role);
             Keyspace keys = read.keys();
             Blocking blocking = Objects.requireNonNull(args.command().blocking());
             resolved = blocking.resolve(args, keys);
@@ -346,7 +346,7 @@ public final class WaitQueues implements WaiterGate {
     private long available(long now, Queue queue) {
         try {
             return queue.need.available(
-                    keyspace(requests.writes.commands.peek(now, queue.role)), queue.key.bytes());
+                    keyspace(requests.writes.evaluations.peek(now, queue.role)), queue.key.bytes());
         } catch (RespException e) {
             return queue.need.failsWaiters() ? Long.MAX_VALUE : 0;
         } catch (DamagedCollectionException e) {

@@ -104,7 +104,7 @@ public final class ClientServices implements Service, StatsSource {
         this.trackedKeys = new TrackedKeys(
                 network,
                 roles,
-                requests.writes.commands::newestRow,
+                requests.writes.evaluations::newestRow,
                 ports.memory(),
                 this::invalidateLocal,
                 expiries::expirePromptly);

@@ -5,7 +5,7 @@ import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
 import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.record.Row;
-import io.ringkv.node.core.execution.write.AppendListener;
+import io.ringkv.node.core.execution.append.AppendListener;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.storage.rows.Key;

@@ -2,7 +2,6 @@ package io.ringkv.node.core.replication.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ringkv.node.core.request.model.HashedKeys;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
@@ -29,7 +28,7 @@ class PendingWritesTest {
                         new VerbAction(Verb.PUT, key, key, VerbOptions.NONE),
                         new Route(0, level, Route.Scope.SLOT, false),
                         Origin.DEFAULT),
-                HashedKeys.of(0, new Key(0, key)),
+                new Key[] {new Key(0, key)},
                 0,
                 0,
                 null,

@@ -2,8 +2,8 @@ package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.append.SlotChanges;
 import io.ringkv.node.core.execution.buffer.PageWrite;
-import io.ringkv.node.core.execution.write.SlotChanges;
 import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.transaction.participant.DurableWrites;

@@ -2,9 +2,9 @@ package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.execution.append.SlotChanges;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Staging;
-import io.ringkv.node.core.execution.write.SlotChanges;
 import io.ringkv.node.core.service.transaction.wire.LockReply;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.record.Version;

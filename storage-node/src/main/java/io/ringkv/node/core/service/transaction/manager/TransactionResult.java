@@ -2,12 +2,12 @@ package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.record.Row;
+import io.ringkv.node.core.execution.append.SlotChanges;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.execution.buffer.ReplyVersions;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
 import io.ringkv.node.core.execution.buffer.Staging;
-import io.ringkv.node.core.execution.write.SlotChanges;
 import io.ringkv.node.core.execution.write.WriteAdmission;
 import io.ringkv.node.core.request.pending.StoredReply;
 import io.ringkv.node.core.service.transaction.wire.LockReply;

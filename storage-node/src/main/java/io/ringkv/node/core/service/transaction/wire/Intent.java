@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.WireFields;
-import io.ringkv.node.core.execution.write.SlotChanges;
+import io.ringkv.node.core.execution.append.SlotChanges;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.message.Message;
 import io.ringkv.protocol.record.Version;

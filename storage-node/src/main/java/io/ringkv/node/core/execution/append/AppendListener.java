@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.append;
 
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.replication.primary.PrimaryRole;

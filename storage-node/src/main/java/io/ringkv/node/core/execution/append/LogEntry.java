@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.append;
 
 import io.ringkv.model.record.CachedReply;
 import io.ringkv.model.record.ReplicatedRecord;
@@ -29,14 +29,14 @@ import java.util.List;
 import java.util.Map;
 
 /** The records of one atomic entry of a slot's log. Adding a record takes a log position, so the entry must be appended. */
-final class LogEntry implements ReplyCache.Replicated {
+public final class LogEntry implements ReplyCache.Replicated {
     /** More than one, because some ids are never acknowledged, and each of them uses up a turn. */
     private static final int KEYS_CHECKED_PER_ID = 2;
 
     private final PrimaryRole role;
     private final RequestIds requestIds;
     private final List<ReplicatedRecord> records = new ArrayList<>(2);
-    private final List<CachedReply> replies = new ArrayList<>(0);
+    private List<CachedReply> replies = List.of();
 
     private Map<Integer, List<CachedReply>> repliesOfOtherSlots = Collections.emptyMap();
     private int bytes;
@@ -47,12 +47,12 @@ final class LogEntry implements ReplyCache.Replicated {
     /** The indexes of the records that keep an expiry; null if there are none. */
     private @Nullable BitSet keptExpiries;
 
-    LogEntry(PrimaryRole role, RequestIds requestIds) {
+    public LogEntry(PrimaryRole role, RequestIds requestIds) {
         this.role = role;
         this.requestIds = requestIds;
     }
 
-    PrimaryRole role() {
+    public PrimaryRole role() {
         return role;
     }
 
@@ -68,6 +68,7 @@ final class LogEntry implements ReplyCache.Replicated {
     @Override
     public void addReply(int slot, CachedReply reply) {
         if (slot == role.slotNumber()) {
+            replies = replies.isEmpty() ? new ArrayList<>(1) : replies;
             replies.add(reply);
         } else if (!role.followers().isEmpty()) {
             repliesOfOtherSlots =
@@ -99,12 +100,12 @@ final class LogEntry implements ReplyCache.Replicated {
     }
 
     /** Takes the next position of the log, for the row that is added next. */
-    Version nextVersion() {
+    public Version nextVersion() {
         return new Version(role.term(), role.nextSequence());
     }
 
     /** Adds a row that has its version. The request id of the previous row is kept if a retry can still arrive. */
-    void addRow(Key key, @Nullable Row previous, Row row) {
+    public void addRow(Key key, @Nullable Row previous, Row row) {
         StoredRequestId overwrittenId = previous == null
                 ? null
                 : requestIds.rowForOverwritten(
@@ -130,28 +131,31 @@ final class LogEntry implements ReplyCache.Replicated {
     }
 
     /** Adds the keys that an evaluation has written, and then its pages. */
-    void addAll(List<OperationRows.Written> written, List<PageWrite> pages) {
-        for (OperationRows.Written write : written) {
+    public void addAll(List<? extends OperationRows.Written> written, List<PageWrite> pages) {
+        for (int i = 0; i < written.size(); i++) {
+            OperationRows.Written write = written.get(i);
             InvariantViolation.require(
                     write.row().sequence() == role.nextSequence(),
                     "an operation is written where it was evaluated");
             addRow(write.key(), write.before(), write.row());
         }
-        pages.forEach(this::addPage);
+        for (int i = 0; i < pages.size(); i++) {
+            addPage(pages.get(i));
+        }
     }
 
-    void addPage(PageWrite write) {
+    public void addPage(PageWrite write) {
         add(write.key(), write.before(), write.toRow(role.slotNumber(), nextVersion()), null);
     }
 
     /** Stores the result of a request under its id. */
-    void addResult(Key key, RequestId id, RequestResult result, byte @Nullable [] reply) {
+    public void addResult(Key key, RequestId id, RequestResult result, byte @Nullable [] reply) {
         Version position = new Version(role.term(), role.lastSequence() + 1);
         addNote(key, new StoredRequestId(id, position, result, reply));
     }
 
     /** Adds a record that leaves the key's row unchanged. */
-    void addNote(Key key, @Nullable StoredRequestId storedId) {
+    public void addNote(Key key, @Nullable StoredRequestId storedId) {
         add(key, null, Row.note(role.slotNumber(), key.bytes(), nextVersion()), storedId);
     }
 
@@ -159,7 +163,7 @@ final class LogEntry implements ReplyCache.Replicated {
      * An acknowledged request id is dropped by the next record for its key. A key that is written only once would keep
      * its id for the life of the session, so each new id adds empty records for such keys.
      */
-    void releaseAcknowledgedIds() {
+    public void releaseAcknowledgedIds() {
         for (int i = 0; i < KEYS_CHECKED_PER_ID && role.hasStoredIds(); i++) {
             Key key = role.storedIds().nextAcknowledgedKey(requestIds::isAcknowledged);
             if (key != null

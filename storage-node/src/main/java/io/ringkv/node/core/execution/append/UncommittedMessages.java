@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.append;
 
 import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.model.memory.Purpose;
@@ -7,7 +7,6 @@ import io.ringkv.model.message.KeyEvents;
 import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.Audience;
-import io.ringkv.node.core.execution.buffer.Change;
 import io.ringkv.node.core.execution.buffer.OperationMessages;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -16,7 +15,6 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.redis.request.VerbAction;
 
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +114,7 @@ public final class UncommittedMessages implements Audience {
     }
 
     /** Refuses a script that has had no effect yet, unless there is memory for what it publishes. */
-    boolean refuseIfCannotHold(Operation script, OperationMessages messages) {
+    public boolean refuseIfCannotHold(Operation script, OperationMessages messages) {
         boolean fits = memory.fits(messages.bytes());
         if (!fits) {
             replies.complete(script, memory.refuse());
@@ -131,25 +129,15 @@ public final class UncommittedMessages implements Audience {
         add(role, messages.all(), null);
     }
 
-    /** Adds the notifications for the verb that was appended last. */
-    void addEvents(Operation write, PrimaryRole role, Change change, boolean isNewKey, long nowMs) {
-        if (keyEvents().isEmpty()) {
-            return;
-        }
-        OperationMessages events = new OperationMessages(this, write.slot());
-        if (isNewKey) {
-            events.addEvent(KeyEvents.NEW_KEY, "new", write.key().bytes());
-        }
-        events.addEvents((VerbAction) write.action(), change, nowMs);
-        add(role, events.all(), null);
-    }
-
     /** Adds the messages of the operation that was appended last, after those about expired and new keys. */
-    void addAll(
+    public void addAll(
             Operation operation,
             PrimaryRole role,
             OperationRows rows,
-            List<OperationRows.Written> written) {
+            List<? extends OperationRows.Written> written) {
+        if (!rows.mayHaveMessages()) {
+            return;
+        }
         OperationMessages messages = rows.messages();
         add(
                 role,

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.append;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.CachedReply;
@@ -64,7 +64,7 @@ public final class SlotLog {
     @SuppressWarnings("UnusedVariable")
     private long prefetchSink;
 
-    SlotLog(
+    public SlotLog(
             Rows rows,
             KeyLists keyLists,
             RoleTable roles,
@@ -108,7 +108,7 @@ public final class SlotLog {
         }
     }
 
-    LogEntry newEntry(PrimaryRole role) {
+    public LogEntry newEntry(PrimaryRole role) {
         return new LogEntry(role, requestIds);
     }
 
@@ -116,12 +116,12 @@ public final class SlotLog {
      * Appends an entry. Only its last log position is counted as acknowledged, so that a majority never commits a part of
      * it (rule G1).
      */
-    void append(LogEntry entry) {
+    public void append(LogEntry entry) {
         append(entry, 0);
     }
 
     /** @param writer the id of a client that needs no invalidations for the entry's keys; 0 for none */
-    void append(LogEntry entry, long writer) {
+    public void append(LogEntry entry, long writer) {
         if (entry.repliesOfOtherSlots().isEmpty()) {
             appendRecords(entry, writer);
         } else if (isAtomic) {
@@ -187,7 +187,7 @@ public final class SlotLog {
     public void appendNote(PrimaryRole role, List<CachedReply> replies) {
         LogEntry note = newEntry(role);
         note.addNote(new Key(role.slotNumber(), new byte[0]), null);
-        note.replies().addAll(replies);
+        replies.forEach(reply -> note.addReply(role.slotNumber(), reply));
         append(note);
     }
 

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.append;
 
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rule;
@@ -21,7 +21,7 @@ public final class DeferredWrites {
     private final long backlogBytesMax;
     private final Map<Integer, PrimaryRole> pending = new LinkedHashMap<>();
 
-    DeferredWrites(Rows rows, SlotLog log, InternalWrites writes, NodeBounds bounds) {
+    public DeferredWrites(Rows rows, SlotLog log, InternalWrites writes, NodeBounds bounds) {
         this.rows = rows;
         this.writes = writes;
         this.backlogBytesMax = bounds.peerBacklogBytes() / 16;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.append;
 
 import io.ringkv.model.message.KeyEvents;
 import io.ringkv.model.record.PageKeys;
@@ -36,7 +36,8 @@ public final class InternalWrites {
     private long expirations;
     private long commits;
 
-    InternalWrites(Rows rows, SlotLog log, UncommittedMessages messages, ClusterClock clock) {
+    public InternalWrites(
+            Rows rows, SlotLog log, UncommittedMessages messages, ClusterClock clock) {
         this.rows = rows;
         this.log = log;
         this.messages = messages;
@@ -99,7 +100,7 @@ public final class InternalWrites {
         return tombstone;
     }
 
-    void countExpirations(OperationRows operation) {
+    public void countExpirations(OperationRows operation) {
         for (Row row : operation.expired().values()) {
             expirations += !row.isFlushed() && row.hasExpiredAt(operation.nowMs()) ? 1 : 0;
         }
@@ -160,7 +161,7 @@ public final class InternalWrites {
         }
     }
 
-    long commits() {
+    public long commits() {
         return commits;
     }
 
@@ -185,7 +186,7 @@ public final class InternalWrites {
         messages.add(role, changes.messages(), null);
     }
 
-    void addRows(LogEntry entry, Map<Key, Row> changes) {
+    public void addRows(LogEntry entry, Map<Key, Row> changes) {
         int slot = entry.role().slotNumber();
         changes.forEach((key, row) -> {
             Row previous = rows.peekWithoutValue(slot, key);

@@ -1,0 +1,180 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.model.record.Row;
+import io.ringkv.node.core.config.InvariantViolation;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.RowKeyStore;
+import io.ringkv.node.core.execution.buffer.SlotLogPosition;
+import io.ringkv.node.core.execution.buffer.Steps;
+import io.ringkv.node.core.execution.script.TimeSliceBudget;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.request.pending.OperationReplies;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.protocol.Reply;
+import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.request.RunAction;
+import io.ringkv.script.StoppedException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One operation that is evaluated on the event loop, or several that share one buffer and one time slice. A row or page that several of
+ * them change is then stored and replicated once. Nothing has an effect until the {@link Committer} gets the results.
+ */
+final class Evaluation {
+    /** No operation joins once the arguments, the replies and the new rows have this size. The time slice bounds the pages. */
+    static final int SHARED_BYTES_MAX = RunAction.REPLY_BYTES_MAX;
+
+    private final Evaluations node;
+    private final long now;
+    private final TimeSliceBudget budget = new TimeSliceBudget();
+    private final PrimaryRows source;
+    private final PrimaryStore store;
+    private final List<Result> results = new ArrayList<>(1);
+
+    /** Holds the changed pages and collections for as long as further operations may join. */
+    private @Nullable Keyspace shared;
+
+    private long bytes;
+
+    /** @param role that of the first operation's slot */
+    Evaluation(Evaluations node, long now, long nowMs, Operation first, PrimaryRole role) {
+        this.node = node;
+        this.now = now;
+        Steps steps = new Steps(budget::isExhausted);
+        source = new PrimaryRows(node, role, now, nowMs, steps);
+        RowKeyStore ofSlot = new RowKeyStore(
+                node.newBuffer(source, SlotLogPosition.of(role), nowMs), steps, first.seed());
+        if (!first.followsRedirection()) {
+            ofSlot.stopAtOtherSlots();
+        }
+        store = new PrimaryStore(source, role, ofSlot, node.spansGroup(first, role));
+    }
+
+    PrimaryStore store() {
+        return store;
+    }
+
+    /** Provides a row that the caller has just read. It may lack its value. */
+    void remember(Key key, @Nullable Row row) {
+        source.remember(key, row);
+    }
+
+    PrimaryRole role() {
+        return store.firstBuffer().role;
+    }
+
+    OperationRows rows() {
+        return store.firstBuffer().rows;
+    }
+
+    List<Result> results() {
+        return results;
+    }
+
+    /** Lets the commands of this evaluation share their pages and collections. They then cause no keyspace notifications. */
+    void share() {
+        shared = Keyspace.shared(store);
+    }
+
+    /** Whether a further operation may join. */
+    boolean isOpen() {
+        return shared != null;
+    }
+
+    /**
+     * Evaluates an operation after the earlier ones, and returns its reply. Returns null if it cannot finish here; this evaluation must then
+     * be discarded.
+     */
+    @Nullable
+    Reply tryEvaluate(Operation operation) {
+        source.beginOperation(operation);
+        store.beginOperation(operation);
+        node.engine.libraryDraft().discard();
+        Reply reply;
+        try {
+            reply = CommandEvaluator.evaluate(
+                    operation.request(), store, shared, node.engine, budget);
+        } catch (StoppedException e) {
+            return null;
+        }
+        if (shared != null && shared.hasFailed()) {
+            shared = null;
+            // Its changes cannot be told from those of earlier operations.
+            return results.isEmpty() ? reply : null;
+        }
+        bytes += operation.action().bytes() + reply.blockBytes();
+        boolean isFull =
+                budget.isHalfUsed() || bytes + store.size().bytesProduced() > SHARED_BYTES_MAX;
+        return isFull && !tryClose() ? null : reply;
+    }
+
+    /** Returns a new evaluation of the operations that have been added. Its rows, time and seed are the same, so they succeed again. */
+    Evaluation repeated() {
+        Evaluation again =
+                new Evaluation(node, now, store.nowMs(), results.get(0).operation(), role());
+        again.share();
+        again.liftLimits();
+        for (Result result : results) {
+            Reply reply = again.tryEvaluate(result.operation());
+            byte[] output = reply == null ? null : reply.block();
+            if (output == null || !again.isOpen()) {
+                throw new InvariantViolation("an evaluation can be repeated");
+            }
+            again.results.add(new Result(result.operation(), result.reply().withBlock(output)));
+        }
+        return again;
+    }
+
+    /** Whether the operation that was evaluated last needs several slots. */
+    boolean crossesSlots(Operation operation) {
+        return operation.request().isCrossSlot() || store.hasUsedOtherSlots();
+    }
+
+    /** Returns the final reply to the operation that was evaluated last, and counts it if it has been a transaction. */
+    Reply marked(Operation operation, Reply reply) {
+        if (operation.request().isRun() || reply.isError() || !crossesSlots(operation)) {
+            return reply;
+        }
+        node.load.recountAsTransaction(operation.slot());
+        return reply.with(OperationReplies.CROSS_SLOT_FIELD, "1");
+    }
+
+    void add(Operation operation, Reply reply) {
+        results.add(new Result(operation, marked(operation, reply)));
+    }
+
+    /** For work that must not be stopped any more, and that has been bounded otherwise. */
+    void liftLimits() {
+        budget.lift();
+        store.limits().memory().liftLimit();
+    }
+
+    /** Writes the shared pages and collections to the buffer. Returns false if that exceeds a limit; this evaluation must then be discarded. */
+    boolean tryClose() {
+        try {
+            close();
+            CommandEvaluator.stopIfTooLarge(store);
+            return true;
+        } catch (StoppedException e) {
+            return false;
+        }
+    }
+
+    /** An evaluation that is still open is far from its limits, and its operations count as done. */
+    void closeWithoutLimits() {
+        liftLimits();
+        close();
+    }
+
+    private void close() {
+        if (shared != null) {
+            shared.flush();
+            shared = null;
+        }
+    }
+}

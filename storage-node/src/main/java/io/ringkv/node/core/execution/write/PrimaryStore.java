@@ -1,0 +1,295 @@
+package io.ringkv.node.core.execution.write;
+
+import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
+import io.ringkv.model.record.Row;
+import io.ringkv.node.core.execution.buffer.MultiSlotStore;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.OperationStore;
+import io.ringkv.node.core.execution.buffer.RowKeyStore;
+import io.ringkv.node.core.execution.buffer.SlotLogPosition;
+import io.ringkv.node.core.execution.buffer.WriteSize;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.request.pending.Operation;
+import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.redis.command.KeyFilter;
+import io.ringkv.redis.command.KeyUsage;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.wire.RespException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The keys that an evaluation on the event loop can use: those of one slot, or of the whole consistency group (rule O1). It needs no
+ * locks, because nothing else runs before its commit. A busy slot, another database or a listing of keys stops it, and its operation
+ * becomes a cross-slot transaction.
+ */
+final class PrimaryStore extends MultiSlotStore {
+    private static final Key[] NO_KEYS = {};
+
+    private final PrimaryRows source;
+    private final SlotBuffer firstBuffer;
+    private final boolean spansGroup;
+    private final List<SlotBuffer> others = new ArrayList<>();
+
+    /** The slots that have been used since the last call of {@link #size}. A script may use hundreds in all. */
+    private final List<SlotBuffer> touched = new ArrayList<>();
+
+    private @Nullable Map<Integer, SlotBuffer> othersBySlot;
+    private WriteSize size = WriteSize.NONE;
+
+    // The current operation
+    private Key[] named = NO_KEYS;
+    private boolean operationWrites;
+    private boolean operationTouches;
+    private boolean hasUsedOtherSlots;
+
+    // The current command, which mostly uses its part of the named keys in their order
+    private int namedFrom;
+    private int namedTo;
+    private int nextNamed;
+    private boolean commandWrites;
+    private boolean commandTouches;
+    private int readsToCount;
+
+    // A command passes the same array several times in a row, and needs its slot only once.
+    private @Nullable Key lastKey;
+    private @Nullable SlotBuffer lastBuffer;
+    private boolean isLastKeyCounted;
+
+    /** @param first has the rows of this role */
+    PrimaryStore(PrimaryRows source, PrimaryRole role, RowKeyStore first, boolean spansGroup) {
+        super(first);
+        this.source = source;
+        this.spansGroup = spansGroup;
+        this.firstBuffer = new SlotBuffer(role, first.rows());
+        firstBuffer.pages = first;
+    }
+
+    void beginOperation(Operation operation) {
+        named = operation.keys();
+        namedTo = 0;
+        operationWrites = operation.isWrite();
+        operationTouches = operation.request().origin().touchesKeys();
+        hasUsedOtherSlots = false;
+    }
+
+    @Override
+    public void beginCommand(int keyCount, boolean writes, boolean touchesKeys) {
+        namedFrom = namedTo;
+        nextNamed = namedFrom;
+        namedTo = Math.min(named.length, namedFrom + keyCount);
+        commandWrites = writes;
+        commandTouches = touchesKeys && operationTouches;
+        readsToCount = writes ? 0 : keyCount;
+        lastKey = null;
+    }
+
+    SlotBuffer firstBuffer() {
+        return firstBuffer;
+    }
+
+    /** Returns the buffers of all slots but the first. The list grows as the store is used. */
+    List<SlotBuffer> others() {
+        return others;
+    }
+
+    boolean hasBuffer(int slot) {
+        return bufferOf(slot) != null;
+    }
+
+    /** Whether the current operation has used a slot besides that of its first key. */
+    boolean hasUsedOtherSlots() {
+        return hasUsedOtherSlots;
+    }
+
+    /** Whether an operation was stopped because it needs a slot that it cannot use here. */
+    boolean hasLeftSlot() {
+        return first.hasLeftSlot();
+    }
+
+    @Override
+    public @Nullable Row find(byte[] key) {
+        return find(key, true);
+    }
+
+    @Override
+    public @Nullable Row findMetadata(byte[] key) {
+        return find(key, false);
+    }
+
+    private @Nullable Row find(byte[] name, boolean needsValue) {
+        Key key = select(name);
+        boolean mayBeWritten = operationWrites && lastBuffer != null;
+        Row row = mayBeWritten || PageKeys.isReserved(name)
+                ? null
+                : source.readUnbuffered(key, needsValue, commandWrites);
+        if (row == null) {
+            row = needsValue ? super.find(name) : super.findMetadata(name);
+        } else if (row.isTombstone()) {
+            row = null;
+        }
+        if (readsToCount > 0 && !isLastKeyCounted) {
+            readsToCount--;
+            isLastKeyCounted = true;
+            source.countRead(row != null);
+        }
+        return row;
+    }
+
+    private Key select(byte[] name) {
+        if (lastKey != null && lastKey.bytes() == name) {
+            return lastKey;
+        }
+        int index = nextNamed < namedTo ? nextNamed : namedFrom;
+        Key key;
+        if (index < namedTo && named[index].bytes() == name) {
+            nextNamed = index + 1;
+            key = named[index];
+        } else {
+            key = new Key(spansGroup ? Slots.of(0, name) : slot(), name);
+        }
+        if (commandTouches) {
+            source.recordAccess(key);
+        }
+        hasUsedOtherSlots |= named.length > 0 && key.slot() != named[0].slot();
+        isLastKeyCounted = false;
+        lastBuffer = bufferOf(key.slot());
+        lastKey = key;
+        return key;
+    }
+
+    private @Nullable SlotBuffer bufferOf(int slot) {
+        return slot == slot() ? firstBuffer : othersBySlot == null ? null : othersBySlot.get(slot);
+    }
+
+    private SlotBuffer bufferOf(byte[] name) {
+        Key key = select(name);
+        SlotBuffer buffer = lastBuffer == null ? open(key.slot()) : lastBuffer;
+        lastBuffer = buffer;
+        if (!buffer.isTouched) {
+            buffer.isTouched = true;
+            touched.add(buffer);
+        }
+        buffer.rows.expect(key);
+        return buffer;
+    }
+
+    private SlotBuffer open(int slot) {
+        PrimaryRole role = source.roleUnlessBusy(slot);
+        if (role == null) {
+            throw first.stopForOtherSlot();
+        }
+        SlotBuffer buffer = new SlotBuffer(role, firstBuffer.rows.at(SlotLogPosition.of(role)));
+        if (othersBySlot == null) {
+            othersBySlot = new HashMap<>(2 * named.length);
+        }
+        othersBySlot.put(slot, buffer);
+        others.add(buffer);
+        return buffer;
+    }
+
+    @Override
+    public OperationRows rowsOf(byte[] key) {
+        return bufferOf(key).rows;
+    }
+
+    @Override
+    public RowKeyStore pagesOf(byte[] key) {
+        SlotBuffer buffer = bufferOf(key);
+        buffer.pages = buffer.pages == null ? first.on(buffer.rows) : buffer.pages;
+        return buffer.pages;
+    }
+
+    @Override
+    public KeyUsage usageOf(byte[] key) {
+        return source.usageOf(select(key));
+    }
+
+    @Override
+    public Collection<OperationRows> allRows() {
+        return Stream.concat(Stream.of(firstBuffer), others.stream())
+                .map(buffer -> buffer.rows)
+                .toList();
+    }
+
+    @Override
+    public WriteSize size() {
+        for (int i = 0; i < touched.size(); i++) {
+            SlotBuffer buffer = touched.get(i);
+            WriteSize current = buffer.rows.size();
+            size = size.replace(buffer.counted, current);
+            buffer.counted = current;
+            buffer.isTouched = false;
+        }
+        touched.clear();
+        return size;
+    }
+
+    @Override
+    public boolean exceedsTurn(Action action) {
+        return spansGroup ? action.isLargeForGroup() : action.isLarge();
+    }
+
+    /** The memory of a key exceeds the overhead of its record. */
+    @Override
+    public boolean fitsIntoMessage(WriteSize written) {
+        return super.fitsIntoMessage(written)
+                || spansGroup && written.memoryBytes() <= limits().protocol().operationBytesMax();
+    }
+
+    /** One list for all slots keeps the notifications in the order of the commands. */
+    @Override
+    public void addEvent(char eventClass, String event, byte[] key) {
+        first.addEvent(eventClass, event, key);
+    }
+
+    @Override
+    public int slot() {
+        return first.slot();
+    }
+
+    // The first slot decides whether each of the following stops the operation.
+
+    @Override
+    public boolean reaches(byte[] key) {
+        return spansGroup || first.reaches(key);
+    }
+
+    @Override
+    public @Nullable OperationStore inDatabase(int database) {
+        return first.inDatabase(database);
+    }
+
+    @Override
+    public void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action)
+            throws RespException {
+        first.forEachPossibleKey(filter, from, action);
+    }
+
+    @Override
+    public long keyCount() throws RespException {
+        return first.keyCount();
+    }
+
+    @Override
+    public byte @Nullable [] randomStoredKey() {
+        return first.randomStoredKey();
+    }
+
+    @Override
+    public boolean tryFlush(boolean allDatabases) {
+        if (spansGroup) {
+            first.leaveSlot();
+        }
+        return first.tryFlush(allDatabases);
+    }
+}
