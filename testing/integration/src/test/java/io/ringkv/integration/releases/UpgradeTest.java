@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.Bank;
+import io.ringkv.integration.harness.HotCounterLoad;
 import io.ringkv.integration.harness.LargeCommandWriter;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
@@ -37,7 +38,8 @@ class UpgradeTest {
             servers_of_0_5_0_without_a_secret_go_back_until_the_last_is_upgraded_and_are_then_strict_and_closed()
                     throws Exception {
         try (RealCluster cluster = RealCluster.start(3, 3, RealCluster.Options.NONE, machines);
-                Bank bank = new Bank(cluster.nodes())) {
+                Bank bank = new Bank(cluster.nodes());
+                HotCounterLoad counter = new HotCounterLoad(cluster.nodes())) {
             RealServer first = cluster.nodes().get(0);
             assertThat(ask(first, "SET_USER earlier on +@read").isOk()).isTrue();
             List<RealServer> trial = List.of(cluster.coordinator(), first);
@@ -71,6 +73,8 @@ class UpgradeTest {
                     "ACL DRYRUN earlier SELECT 1 => +OK",
                     "ACL DRYRUN later SELECT 1 => no permissions");
             bank.awaitMore();
+            counter.awaitMore();
+            counter.audit(first);
             bank.stop();
             bank.audit(cluster.dir(), first, List.of());
             assertCannotGoBack(first);
