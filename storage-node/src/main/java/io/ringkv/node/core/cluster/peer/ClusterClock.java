@@ -2,7 +2,8 @@ package io.ringkv.node.core.cluster.peer;
 
 import io.ringkv.model.actor.WallClock;
 
-import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -21,6 +22,9 @@ public final class ClusterClock {
     private final WallClock localClock;
     /** Each other node's clock minus this process's monotonic clock, in milliseconds. */
     private final Map<String, Long> offsets = new TreeMap<>();
+
+    /** The offsets in ascending order; null after a change. Every evaluation needs the median. */
+    private long @Nullable [] sortedOffsets;
 
     private long coordinatorSampleMillis;
     private long coordinatorSampledAt;
@@ -46,17 +50,18 @@ public final class ClusterClock {
     public void onNodeClock(long now, String node, long millis) {
         if (millis > 0) {
             offsets.put(node, millis - now / 1_000_000);
+            sortedOffsets = null;
         }
     }
 
     /** Forgets the clocks of former members. */
     public void retainMembers(Predicate<String> isMember) {
         offsets.keySet().removeIf(isMember.negate());
+        sortedOffsets = null;
     }
 
     /** Whether a timestamp is so far ahead of all known clocks that no process of the cluster can have generated it. */
     public boolean isFarAhead(long now, long millis) {
-        // This runs for each write, so the costly median comes last.
         return millis > localClock.millis() + MAX_SKEW_MILLIS
                 && millis > coordinatorMillis(now) + MAX_SKEW_MILLIS
                 && millis > millis(now) + MAX_SKEW_MILLIS;
@@ -94,13 +99,15 @@ public final class ClusterClock {
 
     /** Returns the median; of an even number of clocks, the earlier of the middle two. */
     private long median(long now) {
-        long[] clocks = new long[offsets.size() + 1];
-        int i = 0;
-        for (long offset : offsets.values()) {
-            clocks[i++] = offset + now / 1_000_000;
+        if (sortedOffsets == null) {
+            sortedOffsets = offsets.values().stream()
+                    .mapToLong(Long::longValue)
+                    .sorted()
+                    .toArray();
         }
-        clocks[i] = localClock.millis();
-        Arrays.sort(clocks);
-        return clocks[(clocks.length - 1) / 2];
+        int middle = sortedOffsets.length / 2;
+        long earliest = sortedOffsets[middle - 1] + now / 1_000_000;
+        long latest = sortedOffsets[middle] + now / 1_000_000;
+        return Math.max(earliest, Math.min(latest, localClock.millis()));
     }
 }

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
 /** The correct time is noon; the monotonic clock started an hour before. */
 class ClusterClockTest {
     private static final long HOUR = 3_600_000;
@@ -66,6 +71,24 @@ class ClusterClockTest {
         peerClocks(NOON, NOON);
         assertThat(clock.millis(NOW)).isEqualTo(NOON);
         assertThat(clock.millisForSessionFloor(NOW)).isEqualTo(NOON);
+    }
+
+    @Test
+    void the_time_is_the_lower_median_of_any_number_of_clocks() {
+        SplittableRandom random = new SplittableRandom(1);
+        List<Long> others = new ArrayList<>(List.of(NOON));
+        clock.onNodeClock(NOW, "first", NOON);
+        while (others.size() < 8) {
+            long reported = NOON + random.nextLong(-HOUR, HOUR);
+            clock.onNodeClock(NOW, "n" + others.size(), reported);
+            others.add(reported);
+            for (localMs = NOON - HOUR; localMs <= NOON + HOUR; localMs += HOUR / 50) {
+                List<Long> all = Stream.concat(others.stream(), Stream.of(localMs))
+                        .sorted()
+                        .toList();
+                assertThat(clock.millis(NOW)).isEqualTo(all.get((all.size() - 1) / 2));
+            }
+        }
     }
 
     @Test
