@@ -15,7 +15,7 @@ public final class Formats {
     /** Makes {@code strict} and the cluster secret the defaults. */
     public static final int SAFE_DEFAULTS = 6;
 
-    /** Lets the consistency group execute a {@link Run} as one request. */
+    /** Lets the consistency group execute a run of commands as one request. */
     public static final int RUNS = 6;
 
     private Formats() {}
