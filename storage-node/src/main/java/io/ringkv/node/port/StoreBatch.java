@@ -1,5 +1,7 @@
 package io.ringkv.node.port;
 
+import java.util.Arrays;
+
 /**
  * Changes that are written to the store atomically, in the order in which they were added. A batch is reused after a
  * clear. It belongs to the store that made it.
@@ -7,6 +9,11 @@ package io.ringkv.node.port;
 public interface StoreBatch extends AutoCloseable {
 
     void put(RowSpace space, int slot, byte[] key, byte[] row);
+
+    /** Puts the start of a buffer, which the caller may then reuse. */
+    default void put(RowSpace space, int slot, byte[] key, byte[] buffer, int length) {
+        put(space, slot, key, Arrays.copyOf(buffer, length));
+    }
 
     void delete(RowSpace space, int slot, byte[] key);
 

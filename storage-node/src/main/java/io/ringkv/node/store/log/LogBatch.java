@@ -30,10 +30,15 @@ final class LogBatch implements StoreBatch {
 
     @Override
     public void put(RowSpace space, int slot, byte[] key, byte[] row) {
-        int record = begin(Records.number(space), slot, key, row.length);
-        System.arraycopy(row, 0, data, record + Records.HEADER_BYTES + key.length, row.length);
+        put(space, slot, key, row, row.length);
+    }
+
+    @Override
+    public void put(RowSpace space, int slot, byte[] key, byte[] buffer, int length) {
+        int record = begin(Records.number(space), slot, key, length);
+        System.arraycopy(buffer, 0, data, record + Records.HEADER_BYTES + key.length, length);
         Records.addChange(data, record, Records.PUT);
-        bytes += key.length + row.length;
+        bytes += key.length + length;
     }
 
     @Override

@@ -2,8 +2,6 @@ package io.ringkv.node.core.storage.slot;
 
 import io.ringkv.protocol.record.Bytes;
 
-import java.util.Arrays;
-
 /**
  * The row that persists a slot's state other than its metadata (synced term, position and watermarks). Most numbers are
  * small, so all but the digest are encoded as varints.
@@ -33,8 +31,8 @@ record SlotState(
     private static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
-    /** @param buffer a scratch buffer of {@link #BYTES_MAX} bytes */
-    byte[] encode(byte[] buffer) {
+    /** Writes the row to a buffer of {@link #BYTES_MAX} bytes, and returns its length. */
+    int encode(byte[] buffer) {
         Bytes.putLong(buffer, 0, digest);
         int end = Long.BYTES;
         end = put(buffer, end, term);
@@ -53,7 +51,7 @@ record SlotState(
         if (flushedKeys > 0) {
             end = put(buffer, end, flushedKeys);
         }
-        return Arrays.copyOf(buffer, end);
+        return end;
     }
 
     private static int put(byte[] to, int at, long number) {

@@ -89,7 +89,12 @@ final class SlotStates {
         if (slot.isEmpty()) {
             batch.delete(RowSpace.SLOT, slot.number(), STATE_KEY);
         } else {
-            batch.put(RowSpace.SLOT, slot.number(), STATE_KEY, slot.state().encode(buffer));
+            batch.put(
+                    RowSpace.SLOT,
+                    slot.number(),
+                    STATE_KEY,
+                    buffer,
+                    slot.state().encode(buffer));
         }
     }
 }
