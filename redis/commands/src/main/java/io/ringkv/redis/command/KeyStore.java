@@ -44,6 +44,11 @@ public interface KeyStore extends PageStore {
 
     StringLimits stringLimits();
 
+    /** Says whether the command that begins counts as an access to its keys. */
+    default void touchKeys(boolean touches) {
+        // Only the event loop of a primary records accesses as they happen.
+    }
+
     default KeyUsage usageOf(byte[] key) {
         return KeyUsage.JUST_USED;
     }

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -68,7 +69,7 @@ public final class Keyspace {
 
     private final KeyStore store;
     private final boolean isShared;
-    private final Map<ByteString, Opened> opened = new LinkedHashMap<>(4);
+    private Map<ByteString, Opened> opened = Collections.emptyMap();
     private @Nullable Opened replacement;
     private @Nullable PageBuffer pages;
 
@@ -108,6 +109,7 @@ public final class Keyspace {
         }
         command = next;
         event = next.event();
+        store.touchKeys(!next.has(Flag.NO_TOUCH));
     }
 
     void markFailed() {
@@ -549,6 +551,7 @@ public final class Keyspace {
         spend(bytes / 64);
         reserve(bytes);
         Head head = new Head(pages(key), row);
+        opened = opened.isEmpty() ? new LinkedHashMap<>(4) : opened;
         opened.put(
                 new ByteString(key),
                 new Opened(
@@ -610,7 +613,7 @@ public final class Keyspace {
         if (replacement != null) {
             write(replacement);
         }
-        opened.clear();
+        opened = Collections.emptyMap();
         replacement = null;
         hasStaleRows = false;
         hasUsedRows = false;

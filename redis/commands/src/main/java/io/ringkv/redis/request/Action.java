@@ -35,9 +35,9 @@ public sealed interface Action
         return writes();
     }
 
-    /** Whether the action is evaluated on a buffer of rows, unlike a verb that reads or writes a single row. */
-    default boolean isBuffered() {
-        return true;
+    /** Whether this is a verb that reads or writes a single row. */
+    default boolean isSingleRow() {
+        return false;
     }
 
     /** Whether the action has too many keys or parts to run in one turn of an event loop. */

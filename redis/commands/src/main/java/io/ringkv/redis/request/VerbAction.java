@@ -56,7 +56,7 @@ public record VerbAction(Verb verb, byte[] key, byte[] operand, VerbOptions opti
     }
 
     @Override
-    public boolean isBuffered() {
-        return verb.hasDestination();
+    public boolean isSingleRow() {
+        return !verb.hasDestination();
     }
 }

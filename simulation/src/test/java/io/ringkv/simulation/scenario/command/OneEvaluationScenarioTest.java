@@ -3,6 +3,7 @@ package io.ringkv.simulation.scenario.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.port.StoreHealth;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
@@ -12,6 +13,7 @@ import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Scenario;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.settings.ClusterSettings;
+import io.ringkv.simulation.world.SimDisk;
 import io.ringkv.simulation.world.SimHost;
 
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -150,6 +153,45 @@ class OneEvaluationScenarioTest {
 
         assertThat(script.stat(primary, "hits") - hits).isEqualTo(3);
         assertThat(script.stat(primary, "misses") - misses).isEqualTo(2);
+    }
+
+    @Test
+    void a_script_that_asks_for_the_idle_time_of_a_key_does_not_reset_it() {
+        String other = "{" + KEY + "}other";
+        script.redis(primary, "SET " + other + " text");
+        script.seconds(30);
+        String idleTime = "return redis.call('OBJECT', 'IDLETIME', KEYS[2])";
+
+        assertThat(Long.valueOf(script.redis(primary, "EVAL", idleTime, "2", KEY, other)))
+                .isPositive();
+        script.redis(primary, "EVAL", "return redis.call('GET', KEYS[2])", "2", KEY, other);
+        assertThat(script.redis(primary, "EVAL", idleTime, "2", KEY, other)).isEqualTo("0");
+    }
+
+    @Test
+    void a_command_that_reads_many_keys_of_one_slot_from_disk_ends_its_time_slice() {
+        List<String> keys =
+                IntStream.range(0, 12_000).mapToObj(i -> "{" + KEY + "}" + i).toList();
+        script.redis(primary, "MSET " + String.join(" 1 ", keys) + " 1");
+        script.seconds(5);
+        script.cluster().nodes().forEach(script.cluster()::kill);
+        script.cluster()
+                .nodes()
+                .forEach(node -> script.cluster().startNode(node, StoreHealth.INTACT));
+        script.seconds(30);
+        SimHost restarted = script.primaryOf(KEY);
+        SimDisk disk = script.cluster().disks().of(restarted);
+        long before = disk.rowsRead();
+        List<Long> readAfterTurns = new ArrayList<>();
+        restarted.onTurnEnd(actor -> readAfterTurns.add(disk.rowsRead() - before));
+
+        assertThat(script.redis(restarted, "EXISTS " + String.join(" ", keys))).isEqualTo("12000");
+
+        assertThat(readAfterTurns.stream()
+                        .filter(rows -> rows > 1_000)
+                        .findFirst()
+                        .orElseThrow())
+                .isLessThan(8_000);
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The records of one atomic entry of a slot's log. Adding a record takes a log position, so the entry must be appended. */
 public final class LogEntry implements ReplyCache.Replicated {
@@ -41,8 +42,9 @@ public final class LogEntry implements ReplyCache.Replicated {
     private Map<Integer, List<CachedReply>> repliesOfOtherSlots = Collections.emptyMap();
     private int bytes;
 
-    /** The keys of the records, which saves hashing them again. */
-    private final List<Key> keys = new ArrayList<>(2);
+    // The keys of the records, which saves hashing them again. Most entries have one.
+    private @Nullable Key firstKey;
+    private List<Key> laterKeys = List.of();
 
     /** The indexes of the records that keep an expiry; null if there are none. */
     private @Nullable BitSet keptExpiries;
@@ -92,7 +94,7 @@ public final class LogEntry implements ReplyCache.Replicated {
     }
 
     Key keyOf(int index) {
-        return keys.get(index);
+        return index == 0 ? Objects.requireNonNull(firstKey) : laterKeys.get(index - 1);
     }
 
     boolean keepsExpiry(int index) {
@@ -139,6 +141,10 @@ public final class LogEntry implements ReplyCache.Replicated {
                     "an operation is written where it was evaluated");
             addRow(write.key(), write.before(), write.row());
         }
+        addPages(pages);
+    }
+
+    public void addPages(List<PageWrite> pages) {
         for (int i = 0; i < pages.size(); i++) {
             addPage(pages.get(i));
         }
@@ -174,7 +180,12 @@ public final class LogEntry implements ReplyCache.Replicated {
     }
 
     private void add(Key key, @Nullable Row previous, Row row, @Nullable StoredRequestId storedId) {
-        keys.add(key);
+        if (firstKey == null) {
+            firstKey = key;
+        } else {
+            laterKeys = laterKeys.isEmpty() ? new ArrayList<>(4) : laterKeys;
+            laterKeys.add(key);
+        }
         records.add(new ReplicatedRecord(
                 role.slotNumber(),
                 role.term(),

@@ -13,12 +13,8 @@ import java.util.random.RandomGenerator;
 
 /** The keys of all slots of a database. Each slot that the operation uses has a buffer of its own. */
 public abstract class MultiSlotStore implements OperationStore {
-    /** Takes the messages, and whatever belongs to no key. */
-    protected final RowKeyStore first;
-
-    protected MultiSlotStore(RowKeyStore first) {
-        this.first = first;
-    }
+    /** Returns the store that takes the messages, and whatever belongs to no key. */
+    protected abstract RowKeyStore first();
 
     @Override
     public abstract RowKeyStore pagesOf(byte[] key);
@@ -30,7 +26,7 @@ public abstract class MultiSlotStore implements OperationStore {
 
     @Override
     public OperationLimits limits() {
-        return first.limits();
+        return first().limits();
     }
 
     @Override
@@ -40,17 +36,17 @@ public abstract class MultiSlotStore implements OperationStore {
 
     @Override
     public long nowMs() {
-        return first.nowMs();
+        return first().nowMs();
     }
 
     @Override
     public int valueBytesMax() {
-        return first.valueBytesMax();
+        return first().valueBytesMax();
     }
 
     @Override
     public RandomGenerator random() {
-        return first.random();
+        return first().random();
     }
 
     @Override
@@ -80,63 +76,63 @@ public abstract class MultiSlotStore implements OperationStore {
 
     @Override
     public OperationRows firstRows() {
-        return first.rows();
+        return first().rows();
     }
 
     @Override
     public boolean publishesEvents() {
-        return first.publishesEvents();
+        return first().publishesEvents();
     }
 
     @Override
     public long publish(Message message) throws RespException {
-        return first.publish(message);
+        return first().publish(message);
     }
 
     // The pages of a key are those of pagesOf. These methods serve temporary collections.
 
     @Override
     public @Nullable Page read(PageId id) {
-        return first.read(id);
+        return first().read(id);
     }
 
     @Override
     public int pageBytes() {
-        return first.pageBytes();
+        return first().pageBytes();
     }
 
     @Override
     public PageId allocate() {
-        return first.allocate();
+        return first().allocate();
     }
 
     @Override
     public boolean mayOverwrite(PageId id) {
-        return first.mayOverwrite(id);
+        return first().mayOverwrite(id);
     }
 
     @Override
     public void write(PageId id, Page page) {
-        first.write(id, page);
+        first().write(id, page);
     }
 
     @Override
     public void free(PageId id) {
-        first.free(id);
+        first().free(id);
     }
 
     @Override
     public void freeSubtree(PageId id) {
-        first.freeSubtree(id);
+        first().freeSubtree(id);
     }
 
     @Override
     public void spend(long steps) {
-        first.spend(steps);
+        first().spend(steps);
     }
 
     @Override
     public void requireMemory(long bytes) {
-        first.requireMemory(bytes);
+        first().requireMemory(bytes);
     }
 }

@@ -15,6 +15,10 @@ import java.util.Collection;
 public interface OperationStore extends KeyStore {
     OperationLimits limits();
 
+    default boolean isInBackground() {
+        return limits().inBackground();
+    }
+
     /** Returns the operation's rows in the key's slot. */
     OperationRows rowsOf(byte[] key);
 
@@ -22,8 +26,8 @@ public interface OperationStore extends KeyStore {
     Collection<OperationRows> allRows();
 
     /** Announces a command or a verb. What a script calls counts as a part of it. */
-    default void beginCommand(int keyCount, boolean writes, boolean touchesKeys) {
-        // Only the event loop of a primary counts hits and accesses as they happen.
+    default void beginCommand(int keyCount, boolean writes) {
+        // Only the event loop of a primary counts hits as they happen.
     }
 
     /** Call this method only between commands. */

@@ -19,6 +19,10 @@ public final class Steps {
         this.isExhausted = isExhausted;
     }
 
+    public void restart() {
+        sinceCheck = 0;
+    }
+
     /** Throws {@link StoppedException} if the evaluation has to stop. */
     public void spend(long steps) {
         sinceCheck = Math.min(sinceCheck + steps, (long) CHECKS_MAX * STEPS_PER_CHECK);

@@ -22,11 +22,12 @@ public final class VerbExecutor {
     public static Reply execute(VerbAction request, OperationStore store) {
         boolean returnsValue = request.verb() == Verb.GET || request.options().returnsOldValue();
         Row row = returnsValue ? store.find(request.key()) : null;
-        Keyspace keys = new Keyspace(store);
         try {
-            byte[] paged = row != null && row.holdsPagedString() ? keys.get(request.key()) : null;
+            byte[] paged = row != null && row.holdsPagedString()
+                    ? new Keyspace(store).get(request.key())
+                    : null;
             Reply reply = request.writes()
-                    ? write(request, store, keys)
+                    ? write(request, store, new Keyspace(store))
                     : read(request, store, returnsValue ? row : store.findMetadata(request.key()));
             // The reply has the value of the row, which is only the head of a paged string.
             return paged == null ? reply : reply.withBlock(paged);

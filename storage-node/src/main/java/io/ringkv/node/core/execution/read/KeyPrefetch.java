@@ -16,8 +16,7 @@ import java.util.Objects;
 public final class KeyPrefetch {
     public enum Use {
         READ,
-        /** An evaluation has a buffer for the slot of its first key. */
-        FIRST_READ,
+
         /** The reply waits in another slot. */
         WRITE,
         WRITE_AND_REPLY
@@ -60,7 +59,7 @@ public final class KeyPrefetch {
         for (int i = 0; i < count; i++) {
             read += switch (uses[i]) {
                 case READ -> 0;
-                case FIRST_READ, WRITE -> roleOf(i).slot().prefetch();
+                case WRITE -> roleOf(i).slot().prefetch();
                 case WRITE_AND_REPLY -> roleOf(i).prefetchForWrite();
             };
             if (!rows.prefetchRow(keys[i])) {

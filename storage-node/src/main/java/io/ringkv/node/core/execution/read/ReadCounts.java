@@ -2,24 +2,25 @@ package io.ringkv.node.core.execution.read;
 
 /** Counts the keys that this process has read as a primary. */
 public final class ReadCounts {
-    public record Mark(long reads, long hits) {}
-
     private long reads;
     private long hits;
+    private long markedReads;
+    private long markedHits;
 
     public void add(boolean isHit) {
         reads++;
         hits += isHit ? 1 : 0;
     }
 
-    public Mark mark() {
-        return new Mark(reads, hits);
+    public void mark() {
+        markedReads = reads;
+        markedHits = hits;
     }
 
-    /** Takes back what has been counted since the mark, for an evaluation that is repeated. */
-    public void reset(Mark mark) {
-        reads = mark.reads;
-        hits = mark.hits;
+    /** Takes back what has been counted since the last {@link #mark}, for an evaluation that is repeated. */
+    public void reset() {
+        reads = markedReads;
+        hits = markedHits;
     }
 
     public long reads() {

@@ -28,6 +28,12 @@ public final class TimeSliceBudget implements ExecutionBudget {
         commands += 1 + bytes / BYTES_PER_COMMAND;
     }
 
+    public void restart() {
+        checks = 0;
+        commands = 0;
+        isLifted = false;
+    }
+
     /** Lets the evaluation finish, however long it takes. */
     public void lift() {
         isLifted = true;

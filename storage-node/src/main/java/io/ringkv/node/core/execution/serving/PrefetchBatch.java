@@ -77,7 +77,7 @@ final class PrefetchBatch {
         boolean writes = operation.isWrite()
                 && !(operation.action() instanceof CommandAction command
                         && command.args().command().merge() == Declaration.Merge.SUM);
-        prefetch.add(operation.key(), writes ? Use.WRITE_AND_REPLY : Use.FIRST_READ);
+        prefetch.add(operation.key(), writes ? Use.WRITE_AND_REPLY : Use.READ);
         for (int i = 1; i < operation.keys().length; i++) {
             prefetch.add(operation.keys()[i], writes ? Use.WRITE : Use.READ);
         }

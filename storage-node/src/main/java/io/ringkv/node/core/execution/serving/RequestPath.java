@@ -236,6 +236,7 @@ public final class RequestPath implements StatsSource {
         held.requeueRestarted(now);
         numbers.endTurn(now);
         cache.shrink();
+        writes.evaluations.endTurn();
         load.endTurn();
     }
 }

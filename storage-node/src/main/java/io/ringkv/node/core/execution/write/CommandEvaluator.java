@@ -19,7 +19,6 @@ import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.CommandExecutor;
-import io.ringkv.redis.command.Flag;
 import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.request.Action;
 import io.ringkv.redis.request.BatchAction;
@@ -122,10 +121,10 @@ public final class CommandEvaluator {
             @Nullable Keyspace shared,
             CommandEngine engine,
             ExecutionBudget budget) {
-        if (store.exceedsTurn(request.action()) && !store.limits().inBackground()) {
+        if (store.exceedsTurn(request.action()) && !store.isInBackground()) {
             throw new StoppedException();
         }
-        if (request.action().writes() && !request.action().isBuffered()) {
+        if (request.action().writes() && request.action().isSingleRow()) {
             store.firstRows().forSingleVerb(request.id());
         }
         CommandEvaluator evaluator = new CommandEvaluator(store, shared, engine, budget);
@@ -135,7 +134,7 @@ public final class CommandEvaluator {
                             && request.action() instanceof CommandAction command
                     ? evaluator.tryAllKeys(command)
                     : evaluator.run(request.action());
-            if (store.limits().inBackground()) {
+            if (store.isInBackground()) {
                 store.allRows().forEach(OperationRows::loadReplacedRows);
             }
             stopIfTooLarge(store);
@@ -143,7 +142,7 @@ public final class CommandEvaluator {
         } catch (DamagedCollectionException e) {
             return Reply.error(ErrorCode.COMMAND_FAILED, "ERR " + e.getMessage());
         } catch (StoppedException e) {
-            if (store.limits().inBackground() && isTooLarge(store)) {
+            if (store.isInBackground() && isTooLarge(store)) {
                 return tooLarge(store.limits());
             }
             throw e;
@@ -221,15 +220,14 @@ public final class CommandEvaluator {
         if (action instanceof BatchAction batch) {
             return batch(batch);
         }
-        store.beginCommand(action.keyCount(), action.writes(), true);
+        store.beginCommand(action.keyCount(), action.writes());
         return action instanceof ScriptAction script
                 ? engine.scripts().run(script, store, new SizeLimitedBudget(store, budget))
                 : VerbExecutor.execute((VerbAction) action, store);
     }
 
     private Args begin(Args command) {
-        store.beginCommand(
-                command.keys().size(), command.writes(), !command.command().has(Flag.NO_TOUCH));
+        store.beginCommand(command.keys().size(), command.writes());
         return command;
     }
 
@@ -337,6 +335,9 @@ public final class CommandEvaluator {
     /** On the event loop, the values that were overwritten again count too, because they have taken time. */
     private static boolean isTooLarge(OperationStore store) {
         WriteSize size = store.size();
+        if (size.equals(WriteSize.NONE)) {
+            return false;
+        }
         OperationLimits limits = store.limits();
         boolean fits = store.fitsIntoMessage(size);
         return limits.inBackground()

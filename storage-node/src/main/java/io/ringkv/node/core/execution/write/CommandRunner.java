@@ -4,7 +4,6 @@ import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.Audience;
-import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -74,7 +73,7 @@ public final class CommandRunner {
         }
         long nowMs = evaluations.millis(now);
         row = needsRow ? verbs.prepare(operation, role, row, nowMs) : null;
-        Evaluation evaluation = new Evaluation(evaluations, now, nowMs, operation, role);
+        Evaluation evaluation = evaluations.open(now, nowMs, operation, role);
         if (needsRow) {
             evaluation.remember(operation.key(), row);
         }
@@ -150,7 +149,7 @@ public final class CommandRunner {
     }
 
     private Outcome evaluate(long now, Evaluation evaluation, Operation operation) {
-        ReadCounts.Mark before = evaluations.readCounts.mark();
+        evaluations.readCounts.mark();
         Reply reply = evaluation.tryEvaluate(operation);
         if (reply != null
                 && operation.isWrite()
@@ -161,13 +160,12 @@ public final class CommandRunner {
         if (reply != null
                 && evaluation.tryClose()
                 && (!reply.isOk() || evaluations.engine.libraryDraft().tryKeep())) {
-            Decision decision =
-                    new Decision(evaluation.store(), evaluation.marked(operation, reply));
-            commit(now, operation, evaluation.role(), decision);
+            commit(now, operation, evaluation, evaluation.marked(operation, reply));
+            evaluations.recycle(evaluation);
             return Outcome.DONE;
         }
         if (operation.request().isRun()) {
-            evaluations.readCounts.reset(before);
+            evaluations.readCounts.reset();
             return Outcome.NEEDS_SPLIT;
         }
         if (evaluation.store().hasLeftSlot()) {
@@ -209,15 +207,16 @@ public final class CommandRunner {
         return Outcome.DONE;
     }
 
+    private void commit(long now, Operation operation, Evaluation evaluation, Reply reply) {
+        if (!evaluation.store().isUnbuffered()) {
+            commit(now, operation, evaluation.role(), new Decision(evaluation.store(), reply));
+        } else if (!refuseReply(operation, reply)) {
+            committer.commitUnbufferedRead(operation, evaluation.role(), reply);
+        }
+    }
+
     private void commit(long now, Operation operation, PrimaryRole role, Decision decision) {
-        long replyBytes = decision.reply().blockBytes();
-        boolean isLargePop = replyBytes > MemoryBudget.SMALL_BYTES
-                && operation.isWrite()
-                && operation.request().isOfWaiter();
-        if (replies.refuseIfTooLong(operation, replyBytes)
-                || replies.refuseIfCannotHold(
-                        operation,
-                        replyBytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0))) {
+        if (refuseReply(operation, decision.reply())) {
             return;
         }
         if (!operation.isWrite()) {
@@ -225,10 +224,20 @@ public final class CommandRunner {
                     ? decision.reply()
                     : largeReplies.store(now, operation, decision.chunks());
             committer.commitRead(operation, role, decision, reply);
-        } else if (operation.action().isBuffered()) {
-            committer.commitWrite(operation, role, decision);
-        } else {
+        } else if (operation.action().isSingleRow()) {
             verbs.commit(operation, role, decision);
+        } else {
+            committer.commitWrite(operation, role, decision);
         }
+    }
+
+    private boolean refuseReply(Operation operation, Reply reply) {
+        long bytes = reply.blockBytes();
+        boolean isLargePop = bytes > MemoryBudget.SMALL_BYTES
+                && operation.isWrite()
+                && operation.request().isOfWaiter();
+        return replies.refuseIfTooLong(operation, bytes)
+                || replies.refuseIfCannotHold(
+                        operation, bytes + (isLargePop ? COPIES_PER_POP * replies.heldBytes() : 0));
     }
 }

@@ -211,6 +211,11 @@ public final class Committer {
         reads.add(read, awaited.role(), awaited.sequence(), reply);
     }
 
+    /** Replies to a read that has seen only committed rows. */
+    void commitUnbufferedRead(Operation read, PrimaryRole role, Reply reply) {
+        reads.add(read, role, 0, reply);
+    }
+
     private void replyAsRead(Result result, LogEnd read) {
         boolean waits = read.role().rules().isEnabled(Rule.G4);
         reads.add(result.operation(), read.role(), waits ? read.sequence() : 0, result.reply());

@@ -3,8 +3,6 @@ package io.ringkv.node.core.execution.write;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.execution.buffer.OperationRows;
-import io.ringkv.node.core.execution.buffer.RowKeyStore;
-import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Steps;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -30,11 +28,10 @@ final class Evaluation {
     static final int SHARED_BYTES_MAX = RunAction.REPLY_BYTES_MAX;
 
     private final Evaluations node;
-    private final long now;
     private final TimeSliceBudget budget = new TimeSliceBudget();
     private final PrimaryRows source;
     private final PrimaryStore store;
-    private final List<Result> results = new ArrayList<>(1);
+    private List<Result> results = List.of();
 
     /** Holds the changed pages and collections for as long as further operations may join. */
     private @Nullable Keyspace shared;
@@ -44,15 +41,18 @@ final class Evaluation {
     /** @param role that of the first operation's slot */
     Evaluation(Evaluations node, long now, long nowMs, Operation first, PrimaryRole role) {
         this.node = node;
-        this.now = now;
-        Steps steps = new Steps(budget::isExhausted);
-        source = new PrimaryRows(node, role, now, nowMs, steps);
-        RowKeyStore ofSlot = new RowKeyStore(
-                node.newBuffer(source, SlotLogPosition.of(role), nowMs), steps, first.seed());
-        if (!first.followsRedirection()) {
-            ofSlot.stopAtOtherSlots();
-        }
-        store = new PrimaryStore(source, role, ofSlot, node.spansGroup(first, role));
+        source = new PrimaryRows(node, new Steps(budget::isExhausted), role, now, nowMs);
+        store = new PrimaryStore(source, first, node.spansGroup(first, role));
+    }
+
+    /** Forgets everything, and becomes a new evaluation with these arguments. */
+    void restart(long now, long nowMs, Operation first, PrimaryRole role) {
+        results = List.of();
+        shared = null;
+        bytes = 0;
+        budget.restart();
+        source.restart(role, now, nowMs);
+        store.restart(first, node.spansGroup(first, role));
     }
 
     PrimaryStore store() {
@@ -65,7 +65,7 @@ final class Evaluation {
     }
 
     PrimaryRole role() {
-        return store.firstBuffer().role;
+        return source.firstRole();
     }
 
     OperationRows rows() {
@@ -102,7 +102,10 @@ final class Evaluation {
         } catch (StoppedException e) {
             return null;
         }
-        if (shared != null && shared.hasFailed()) {
+        if (shared == null) {
+            return reply;
+        }
+        if (shared.hasFailed()) {
             shared = null;
             // Its changes cannot be told from those of earlier operations.
             return results.isEmpty() ? reply : null;
@@ -115,8 +118,8 @@ final class Evaluation {
 
     /** Returns a new evaluation of the operations that have been added. Its rows, time and seed are the same, so they succeed again. */
     Evaluation repeated() {
-        Evaluation again =
-                new Evaluation(node, now, store.nowMs(), results.get(0).operation(), role());
+        Evaluation again = new Evaluation(
+                node, source.now(), store.nowMs(), results.get(0).operation(), role());
         again.share();
         again.liftLimits();
         for (Result result : results) {
@@ -125,7 +128,7 @@ final class Evaluation {
             if (output == null || !again.isOpen()) {
                 throw new InvariantViolation("an evaluation can be repeated");
             }
-            again.results.add(new Result(result.operation(), result.reply().withBlock(output)));
+            again.add(new Result(result.operation(), result.reply().withBlock(output)));
         }
         return again;
     }
@@ -145,7 +148,12 @@ final class Evaluation {
     }
 
     void add(Operation operation, Reply reply) {
-        results.add(new Result(operation, marked(operation, reply)));
+        add(new Result(operation, marked(operation, reply)));
+    }
+
+    private void add(Result result) {
+        results = results.isEmpty() ? new ArrayList<>(1) : results;
+        results.add(result);
     }
 
     /** For work that must not be stopped any more, and that has been bounded otherwise. */
@@ -156,6 +164,9 @@ final class Evaluation {
 
     /** Writes the shared pages and collections to the buffer. Returns false if that exceeds a limit; this evaluation must then be discarded. */
     boolean tryClose() {
+        if (shared == null) {
+            return true;
+        }
         try {
             close();
             CommandEvaluator.stopIfTooLarge(store);

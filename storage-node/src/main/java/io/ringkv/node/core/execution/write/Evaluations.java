@@ -46,6 +46,9 @@ public final class Evaluations {
     private final ClusterClock clock;
     private final NodeBounds bounds;
 
+    /** One that has ended in this turn. Building another would allocate more than a small read does. */
+    private @Nullable Evaluation spare;
+
     Evaluations(
             WritePath writes,
             RoleTable roles,
@@ -85,6 +88,26 @@ public final class Evaluations {
                 && !operation.action().isIn(operation.slot());
     }
 
+    Evaluation open(long now, long nowMs, Operation first, PrimaryRole role) {
+        Evaluation evaluation = spare;
+        if (evaluation == null) {
+            return new Evaluation(this, now, nowMs, first, role);
+        }
+        spare = null;
+        evaluation.restart(now, nowMs, first, role);
+        return evaluation;
+    }
+
+    /** Takes an evaluation that has been committed, and that nothing uses any more. */
+    void recycle(Evaluation ended) {
+        spare = ended;
+    }
+
+    /** Drops the rows and the arguments of the last evaluation. */
+    public void endTurn() {
+        spare = null;
+    }
+
     OperationRows newBuffer(NewestRows source, SlotLogPosition position, long nowMs) {
         return new OperationRows(
                 source,
@@ -122,7 +145,7 @@ public final class Evaluations {
      * its time slice, because only the primary can keep the slot unchanged for longer.
      */
     public @Nullable Reply readReplica(long now, Operation read, Rules rules) {
-        if (!read.action().isBuffered()) {
+        if (read.action().isSingleRow()) {
             boolean isGet = read.verb() == Verb.GET;
             Row row = rows.find(
                     read.slot(), read.key(), isGet ? Rows.Need.VALUE : Rows.Need.METADATA);

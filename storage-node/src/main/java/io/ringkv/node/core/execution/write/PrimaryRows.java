@@ -1,6 +1,8 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.model.record.Row;
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Steps;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Objects;
 
-/** The rows of this primary's slots, as one evaluation on the event loop reads them.  Reading further slots counts toward its time slice. */
+/** The rows of this primary's slots, as one evaluation on the event loop reads them.  Reading from disk or from further slots counts toward its time slice. */
 final class PrimaryRows extends LocalRows {
 
     /** With these costs, a time slice reads about 4,000 small rows, or 8 MiB. */
@@ -23,12 +25,13 @@ final class PrimaryRows extends LocalRows {
     private static final int BYTES_PER_STEP = 256;
     private static final Row ABSENT = Row.tombstone(0, new byte[0], Version.NONE, null);
 
+    final Steps steps;
+
     private final Evaluations node;
     private final Rows rows;
-    private final PrimaryRole firstRole;
-    private final long now;
-    private final long nowMs;
-    private final Steps steps;
+    private PrimaryRole firstRole;
+    private long now;
+    private long nowMs;
     private long storeReads;
 
     /** The number of declared keys is bounded already, so those in memory cost only their bytes. */
@@ -41,15 +44,34 @@ final class PrimaryRows extends LocalRows {
     private @Nullable Key lastKey;
     private @Nullable Row lastRow;
 
-    PrimaryRows(Evaluations node, PrimaryRole firstRole, long now, long nowMs, Steps steps) {
+    PrimaryRows(Evaluations node, Steps steps, PrimaryRole role, long now, long nowMs) {
         super(node.rows);
         this.node = node;
         this.rows = node.rows;
-        this.firstRole = firstRole;
-        this.now = now;
-        this.nowMs = nowMs;
         this.steps = steps;
-        this.storeReads = rows.storeReads();
+        restart(role, now, nowMs);
+    }
+
+    void restart(PrimaryRole role, long newNow, long newNowMs) {
+        firstRole = role;
+        now = newNow;
+        nowMs = newNowMs;
+        storeReads = rows.storeReads();
+        lastKey = null;
+        lastRow = null;
+        steps.restart();
+    }
+
+    PrimaryRole firstRole() {
+        return firstRole;
+    }
+
+    long now() {
+        return now;
+    }
+
+    long nowMs() {
+        return nowMs;
     }
 
     void beginOperation(Operation operation) {
@@ -57,6 +79,10 @@ final class PrimaryRows extends LocalRows {
         mayReadPart = !operation.isWrite()
                 && freeRows == 1
                 && operation.action() instanceof CommandAction;
+    }
+
+    OperationRows newBuffer() {
+        return node.newBuffer(this, SlotLogPosition.of(firstRole), nowMs);
     }
 
     void remember(Key key, @Nullable Row row) {
@@ -123,13 +149,15 @@ final class PrimaryRows extends LocalRows {
         return row == null ? null : row.withoutValue();
     }
 
-    /** The limits of one slot bound what is read in the first. */
+    /** The limits of one slot bound what is read from memory in the first. */
     private @Nullable Row charged(Key key, @Nullable Row row) {
         boolean wasInMemory = storeReads == rows.storeReads();
         storeReads = rows.storeReads();
         if (key.slot() != firstRole.slotNumber()) {
             steps.spend((wasInMemory && freeRows-- > 0 ? 0 : STEPS_PER_ROW)
                     + (row == null ? 0 : row.bytes().length / BYTES_PER_STEP));
+        } else if (!wasInMemory) {
+            steps.spend(STEPS_PER_ROW);
         }
         return row;
     }

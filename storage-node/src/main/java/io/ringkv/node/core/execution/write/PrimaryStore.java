@@ -19,11 +19,9 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -36,15 +34,12 @@ final class PrimaryStore extends MultiSlotStore {
     private static final Key[] NO_KEYS = {};
 
     private final PrimaryRows source;
-    private final SlotBuffer firstBuffer;
-    private final boolean spansGroup;
-    private final List<SlotBuffer> others = new ArrayList<>();
+    private Operation firstOperation;
+    private boolean spansGroup;
 
-    /** The slots that have been used since the last call of {@link #size}. A script may use hundreds in all. */
-    private final List<SlotBuffer> touched = new ArrayList<>();
-
-    private @Nullable Map<Integer, SlotBuffer> othersBySlot;
-    private WriteSize size = WriteSize.NONE;
+    // Most reads need no buffer, and most writes only one.
+    private @Nullable SlotBuffer firstBuffer;
+    private @Nullable OtherBuffers others;
 
     // The current operation
     private Key[] named = NO_KEYS;
@@ -65,13 +60,27 @@ final class PrimaryStore extends MultiSlotStore {
     private @Nullable SlotBuffer lastBuffer;
     private boolean isLastKeyCounted;
 
-    /** @param first has the rows of this role */
-    PrimaryStore(PrimaryRows source, PrimaryRole role, RowKeyStore first, boolean spansGroup) {
-        super(first);
+    PrimaryStore(PrimaryRows source, Operation first, boolean inGroup) {
         this.source = source;
-        this.spansGroup = spansGroup;
-        this.firstBuffer = new SlotBuffer(role, first.rows());
-        firstBuffer.pages = first;
+        restart(first, inGroup);
+    }
+
+    void restart(Operation first, boolean inGroup) {
+        firstOperation = first;
+        spansGroup = inGroup;
+        others = null;
+        lastKey = null;
+        lastBuffer = null;
+        firstBuffer = first.isWrite() ? openFirst() : null;
+    }
+
+    private SlotBuffer openFirst() {
+        SlotBuffer buffer = new SlotBuffer(source.firstRole(), source.newBuffer());
+        buffer.pages = new RowKeyStore(buffer.rows, source.steps, firstOperation.seed());
+        if (!firstOperation.followsRedirection()) {
+            buffer.pages.stopAtOtherSlots();
+        }
+        return buffer;
     }
 
     void beginOperation(Operation operation) {
@@ -80,26 +89,44 @@ final class PrimaryStore extends MultiSlotStore {
         operationWrites = operation.isWrite();
         operationTouches = operation.request().origin().touchesKeys();
         hasUsedOtherSlots = false;
+        readsToCount = 0;
+        touchKeys(false);
     }
 
     @Override
-    public void beginCommand(int keyCount, boolean writes, boolean touchesKeys) {
+    public void beginCommand(int keyCount, boolean writes) {
         namedFrom = namedTo;
         nextNamed = namedFrom;
         namedTo = Math.min(named.length, namedFrom + keyCount);
         commandWrites = writes;
-        commandTouches = touchesKeys && operationTouches;
         readsToCount = writes ? 0 : keyCount;
+        touchKeys(true);
+    }
+
+    @Override
+    public void touchKeys(boolean touches) {
+        commandTouches = touches && operationTouches;
         lastKey = null;
     }
 
+    /** Whether nothing has been written, and all that has been read is committed and unexpired. */
+    boolean isUnbuffered() {
+        return firstBuffer == null;
+    }
+
     SlotBuffer firstBuffer() {
+        firstBuffer = firstBuffer == null ? openFirst() : firstBuffer;
         return firstBuffer;
     }
 
-    /** Returns the buffers of all slots but the first. The list grows as the store is used. */
+    @Override
+    protected RowKeyStore first() {
+        return Objects.requireNonNull(firstBuffer().pages);
+    }
+
+    /** Returns the buffers of all slots but the first. */
     List<SlotBuffer> others() {
-        return others;
+        return others == null ? List.of() : others.all();
     }
 
     boolean hasBuffer(int slot) {
@@ -113,7 +140,7 @@ final class PrimaryStore extends MultiSlotStore {
 
     /** Whether an operation was stopped because it needs a slot that it cannot use here. */
     boolean hasLeftSlot() {
-        return first.hasLeftSlot();
+        return !isUnbuffered() && first().hasLeftSlot();
     }
 
     @Override
@@ -168,31 +195,30 @@ final class PrimaryStore extends MultiSlotStore {
     }
 
     private @Nullable SlotBuffer bufferOf(int slot) {
-        return slot == slot() ? firstBuffer : othersBySlot == null ? null : othersBySlot.get(slot);
+        return slot == slot() ? firstBuffer : others == null ? null : others.of(slot);
     }
 
     private SlotBuffer bufferOf(byte[] name) {
         Key key = select(name);
         SlotBuffer buffer = lastBuffer == null ? open(key.slot()) : lastBuffer;
         lastBuffer = buffer;
-        if (!buffer.isTouched) {
-            buffer.isTouched = true;
-            touched.add(buffer);
+        if (others != null && buffer != firstBuffer) {
+            others.touch(buffer);
         }
         buffer.rows.expect(key);
         return buffer;
     }
 
     private SlotBuffer open(int slot) {
+        if (slot == slot()) {
+            return firstBuffer();
+        }
         PrimaryRole role = source.roleUnlessBusy(slot);
         if (role == null) {
-            throw first.stopForOtherSlot();
+            throw first().stopForOtherSlot();
         }
-        SlotBuffer buffer = new SlotBuffer(role, firstBuffer.rows.at(SlotLogPosition.of(role)));
-        if (othersBySlot == null) {
-            othersBySlot = new HashMap<>(2 * named.length);
-        }
-        othersBySlot.put(slot, buffer);
+        SlotBuffer buffer = new SlotBuffer(role, firstBuffer().rows.at(SlotLogPosition.of(role)));
+        others = others == null ? new OtherBuffers(named.length) : others;
         others.add(buffer);
         return buffer;
     }
@@ -205,7 +231,7 @@ final class PrimaryStore extends MultiSlotStore {
     @Override
     public RowKeyStore pagesOf(byte[] key) {
         SlotBuffer buffer = bufferOf(key);
-        buffer.pages = buffer.pages == null ? first.on(buffer.rows) : buffer.pages;
+        buffer.pages = buffer.pages == null ? first().on(buffer.rows) : buffer.pages;
         return buffer.pages;
     }
 
@@ -216,22 +242,30 @@ final class PrimaryStore extends MultiSlotStore {
 
     @Override
     public Collection<OperationRows> allRows() {
-        return Stream.concat(Stream.of(firstBuffer), others.stream())
+        return Stream.concat(Stream.of(firstBuffer()), others().stream())
                 .map(buffer -> buffer.rows)
                 .toList();
     }
 
     @Override
     public WriteSize size() {
-        for (int i = 0; i < touched.size(); i++) {
-            SlotBuffer buffer = touched.get(i);
-            WriteSize current = buffer.rows.size();
-            size = size.replace(buffer.counted, current);
-            buffer.counted = current;
-            buffer.isTouched = false;
-        }
-        touched.clear();
-        return size;
+        WriteSize ofFirst = firstBuffer == null ? WriteSize.NONE : firstBuffer.rows.size();
+        return others == null ? ofFirst : others.size().replace(WriteSize.NONE, ofFirst);
+    }
+
+    @Override
+    public boolean isInBackground() {
+        return false;
+    }
+
+    @Override
+    public long nowMs() {
+        return source.nowMs();
+    }
+
+    @Override
+    public void spend(long steps) {
+        source.steps.spend(steps);
     }
 
     @Override
@@ -249,47 +283,47 @@ final class PrimaryStore extends MultiSlotStore {
     /** One list for all slots keeps the notifications in the order of the commands. */
     @Override
     public void addEvent(char eventClass, String event, byte[] key) {
-        first.addEvent(eventClass, event, key);
+        first().addEvent(eventClass, event, key);
     }
 
     @Override
     public int slot() {
-        return first.slot();
+        return source.firstRole().slotNumber();
     }
 
     // The first slot decides whether each of the following stops the operation.
 
     @Override
     public boolean reaches(byte[] key) {
-        return spansGroup || first.reaches(key);
+        return spansGroup || first().reaches(key);
     }
 
     @Override
     public @Nullable OperationStore inDatabase(int database) {
-        return first.inDatabase(database);
+        return first().inDatabase(database);
     }
 
     @Override
     public void forEachPossibleKey(KeyFilter filter, byte[] from, Predicate<byte[]> action)
             throws RespException {
-        first.forEachPossibleKey(filter, from, action);
+        first().forEachPossibleKey(filter, from, action);
     }
 
     @Override
     public long keyCount() throws RespException {
-        return first.keyCount();
+        return first().keyCount();
     }
 
     @Override
     public byte @Nullable [] randomStoredKey() {
-        return first.randomStoredKey();
+        return first().randomStoredKey();
     }
 
     @Override
     public boolean tryFlush(boolean allDatabases) {
         if (spansGroup) {
-            first.leaveSlot();
+            first().leaveSlot();
         }
-        return first.tryFlush(allDatabases);
+        return first().tryFlush(allDatabases);
     }
 }

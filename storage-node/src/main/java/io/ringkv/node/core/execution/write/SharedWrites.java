@@ -2,7 +2,6 @@ package io.ringkv.node.core.execution.write;
 
 import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.node.core.config.Rule;
-import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.retry.Attempt;
@@ -56,6 +55,7 @@ public final class SharedWrites {
             evaluation.closeWithoutLimits();
             lastCommitted = evaluation.results().size();
             committer.commitShared(evaluation.results(), evaluation.store());
+            evaluations.recycle(evaluation);
         }
     }
 
@@ -79,7 +79,7 @@ public final class SharedWrites {
         if (evaluation == null || !mayJoin(now, evaluation, write, role)) {
             return false;
         }
-        ReadCounts.Mark before = evaluations.readCounts.mark();
+        evaluations.readCounts.mark();
         Reply reply = evaluation.tryEvaluate(write);
         if (reply != null && tryKeep(evaluation, write, reply)) {
             return true;
@@ -87,7 +87,7 @@ public final class SharedWrites {
         if (role.rules().isEnabled(Rule.G8)) {
             open = evaluation.repeated();
         }
-        evaluations.readCounts.reset(before);
+        evaluations.readCounts.reset();
         return false;
     }
 

@@ -18,7 +18,7 @@ final class SlotBuffer {
     @Nullable
     RowKeyStore pages;
 
-    /** The slot's part of {@link PrimaryStore#size}. */
+    /** The slot's part of {@link OtherBuffers#size}. */
     WriteSize counted = WriteSize.NONE;
 
     /** Whether that part may be out of date. */

@@ -63,7 +63,7 @@ final class VerbCommitter {
     /** Whether the row of the operation's key must be read before its evaluation. It may have the request id. */
     static boolean needsRow(Operation operation) {
         return operation.isWrite()
-                ? !operation.action().isBuffered() || operation.request().id() != null
+                ? operation.action().isSingleRow() || operation.request().id() != null
                 : operation.verb() == Verb.WATCH;
     }
 
@@ -121,7 +121,7 @@ final class VerbCommitter {
         byte[] key = write.key().bytes();
         Staging staging = decision.staging();
         Reply reply = decision.reply();
-        if (!version.equals(row.version())) {
+        if (version.sequence() != row.sequence()) {
             // Staged pages have taken the version that the evaluation has given the row.
             row = row.withVersion(write.slot(), key, version);
             reply = reply.with("v", version);
@@ -132,7 +132,7 @@ final class VerbCommitter {
         }
         entry.addRow(write.key(), previous, row);
         if (staging == null) {
-            buffer.takePages().forEach(entry::addPage);
+            entry.addPages(buffer.takePages());
         } else {
             internal.addRows(entry, staging.lastPages());
         }

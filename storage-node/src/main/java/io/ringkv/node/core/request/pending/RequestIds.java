@@ -136,7 +136,7 @@ public final class RequestIds {
 
     /** Builds the reply to a retry from the original result. */
     public Reply replayReply(Operation operation, StoredRequestId original, @Nullable Row newest) {
-        if (operation.action().isBuffered() != (original.result() == RequestResult.REPLIED)) {
+        if (operation.action().isSingleRow() == (original.result() == RequestResult.REPLIED)) {
             return refused(REUSED_ID);
         }
         Reply ok = Reply.ok();

@@ -15,15 +15,21 @@ import java.util.function.Predicate;
 
 /** The keys of all slots of one database, as one run of a transaction sees them. */
 final class CrossSlotStore extends MultiSlotStore {
+    private final RowKeyStore first;
     private final TransactionRun run;
     private final int database;
     private final KeyListing listing;
 
     CrossSlotStore(TransactionRun run, int database) {
-        super(run.storeOf(run.transaction.firstSlot, run.transaction.firstKey.bytes()));
+        this.first = run.storeOf(run.transaction.firstSlot, run.transaction.firstKey.bytes());
         this.run = run;
         this.database = database;
         this.listing = new KeyListing(run, database);
+    }
+
+    @Override
+    protected RowKeyStore first() {
+        return first;
     }
 
     @Override
