@@ -25,7 +25,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -97,22 +96,20 @@ public final class ReadConfirmation {
     private final boolean enforced;
     private final boolean checksOwnTerm;
     private final LongSupplier epoch;
-    private final Consumer<Operation> restart;
+    private final Deque<Operation> restarted = new ArrayDeque<>();
     private final Deque<Round> pendingRounds = new ArrayDeque<>();
     private final ConfirmationCache confirmationCache = new ConfirmationCache();
     private List<Read> currentReads = new ArrayList<>();
 
     private boolean dirty;
 
-    /** @param restart receives reads whose term ended before their confirmation; no reply was sent, so they restart */
     public ReadConfirmation(
             Peers peers,
             Handshakes handshakes,
             OperationReplies replies,
             ReplyCache replyCache,
             NodeConfig config,
-            LongSupplier epoch,
-            Consumer<Operation> restart) {
+            LongSupplier epoch) {
         this.forwarded = new ForwardedReads(handshakes, epoch);
         this.replies = replies;
         this.replyCache = replyCache;
@@ -122,7 +119,11 @@ public final class ReadConfirmation {
         this.enforced = config.rules().isEnabled(Rule.Q1);
         this.checksOwnTerm = config.rules().isEnabled(Rule.Q1_OWN);
         this.epoch = epoch;
-        this.restart = restart;
+    }
+
+    /** Returns the reads whose term has ended before their confirmation. The router takes them out, and starts them again. */
+    public Deque<Operation> restarted() {
+        return restarted;
     }
 
     /**
@@ -289,7 +290,7 @@ public final class ReadConfirmation {
         } else if (termEnded) {
             // A numbered read returns to its node, and gets its reply from the cache if its
             // client's write has overtaken it.
-            restart.accept(read.operation);
+            restarted.add(read.operation);
         }
         return termEnded;
     }

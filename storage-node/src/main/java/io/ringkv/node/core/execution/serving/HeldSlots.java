@@ -32,7 +32,7 @@ final class HeldSlots implements StatsSource {
     private final @Nullable Queue[] queues = new Queue[SlotSet.SLOTS];
 
     private final BitSet held = new BitSet(SlotSet.SLOTS);
-    private final Deque<Operation> restarted = new ArrayDeque<>();
+
     private final RecentTimes times = new RecentTimes();
 
     /** Adds an operation after all others of its slot. */
@@ -48,15 +48,6 @@ final class HeldSlots implements StatsSource {
 
     boolean isBlocked(int slot) {
         return isHeld(slot) && Objects.requireNonNull(queues[slot]).hasBlockedOperation;
-    }
-
-    /** Takes a read that has to start again, for {@link #requeueRestarted}. */
-    void restart(Operation read) {
-        restarted.add(read);
-    }
-
-    void requeueRestarted(long now) {
-        addFirst(now, restarted);
     }
 
     /** Adds operations at the front of their queues, keeping their order, because they arrived earlier. */

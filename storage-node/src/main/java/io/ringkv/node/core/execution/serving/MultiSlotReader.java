@@ -13,7 +13,6 @@ import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
@@ -41,12 +40,6 @@ import java.util.function.Consumer;
  * follows, as {@code term 8 | sequence 8}.
  */
 final class MultiSlotReader {
-    private record SlotKey(int slot, Key key) {
-        static SlotKey of(int database, byte[] bytes) {
-            int slot = Slots.of(database, bytes);
-            return new SlotKey(slot, new Key(slot, bytes));
-        }
-    }
 
     private static final int COMMIT_BYTES = 2 * Long.BYTES;
 
@@ -54,11 +47,11 @@ final class MultiSlotReader {
     private static final int ROW_BYTES_MAX = 256 << 10;
 
     private final DurableView views;
-    private final RoleTable roles;
+
     private final Rows rows;
     private final int valueBytesMax;
     private final KeyPrefetch prefetch;
-    private final HeldSlots held;
+
     private final PrimaryExecutor executor;
     private final ReadConfirmation confirmation;
     private final OperationReplies replies;
@@ -69,18 +62,17 @@ final class MultiSlotReader {
     MultiSlotReader(
             DurableView views,
             LocalSlots storage,
-            HeldSlots held,
             PrimaryExecutor executor,
             ReadConfirmation confirmation,
             OperationReplies replies,
             LoadMeter load,
             int valueBytesMax) {
         this.views = views;
-        this.roles = storage.roles();
+
         this.rows = storage.rows();
         this.valueBytesMax = valueBytesMax;
-        this.prefetch = new KeyPrefetch(roles, rows);
-        this.held = held;
+        this.prefetch = new KeyPrefetch(storage.roles(), rows);
+
         this.executor = executor;
         this.confirmation = confirmation;
         this.replies = replies;
@@ -99,17 +91,21 @@ final class MultiSlotReader {
             Args part,
             boolean withCommits,
             Consumer<Reply> onReply) {
-        List<SlotKey> keys = new ArrayList<>(part.count());
-        for (byte[] key : part.keys()) {
-            SlotKey next = SlotKey.of(operation.request().database(), key);
-            keys.add(next);
-            prefetch.add(next.key(), Use.READ);
+        List<Key> keys = new ArrayList<>(part.count());
+        for (byte[] name : part.keys()) {
+            Key key = new Key(Slots.of(operation.request().database(), name), name);
+            keys.add(key);
+            prefetch.add(key, Use.READ);
         }
         prefetch.run();
-        List<PrimaryRole> serving = rolesOf(keys);
-        if (serving.size() < keys.size()) {
-            onReply.accept(Reply.conflict());
-            return;
+        List<PrimaryRole> serving = new ArrayList<>(keys.size());
+        for (Key key : keys) {
+            PrimaryRole role = executor.roleIfOpen(key.slot());
+            if (role == null || PageKeys.isReserved(key.bytes())) {
+                onReply.accept(Reply.conflict());
+                return;
+            }
+            serving.add(role);
         }
 
         // The sender's epoch confirms only what held before the read. A transaction may since have
@@ -128,7 +124,7 @@ final class MultiSlotReader {
         }
         for (int i = 0; i < keys.size(); i++) {
             PrimaryRole role = serving.get(i);
-            Row row = executor.readRow(now, role, keys.get(i).key(), need, touches);
+            Row row = executor.readRow(now, role, keys.get(i), need, touches);
             bytes += row == null ? 0 : bytesToRead(row, returnsValues);
             if (bytes > ROW_BYTES_MAX || returnsValues && !tryWriteValue(role, row)) {
                 onReply.accept(Reply.conflict());
@@ -179,22 +175,5 @@ final class MultiSlotReader {
             writer.bulk(row.valueBuffer());
         }
         return true;
-    }
-
-    /** Stops at the first key that cannot be read now. */
-    private List<PrimaryRole> rolesOf(List<SlotKey> keys) {
-        List<PrimaryRole> serving = new ArrayList<>(keys.size());
-        for (SlotKey key : keys) {
-            PrimaryRole role = roles.of(key.slot());
-            if (role == null
-                    || !views.accepting()
-                    || held.isHeld(key.slot())
-                    || !executor.isOpen(role)
-                    || PageKeys.isReserved(key.key().bytes())) {
-                break;
-            }
-            serving.add(role);
-        }
-        return serving;
     }
 }

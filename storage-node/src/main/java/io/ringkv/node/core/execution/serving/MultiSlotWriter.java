@@ -19,8 +19,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Declaration;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
@@ -39,7 +37,7 @@ final class MultiSlotWriter {
 
     private final DurableView views;
     private final LocalSlots storage;
-    private final HeldSlots held;
+
     private final PrimaryExecutor executor;
     private final AttemptGate gate;
     private final ReadConfirmation confirmation;
@@ -50,7 +48,6 @@ final class MultiSlotWriter {
     MultiSlotWriter(
             DurableView views,
             LocalSlots storage,
-            HeldSlots held,
             PrimaryExecutor executor,
             AttemptGate gate,
             ReadConfirmation confirmation,
@@ -58,7 +55,7 @@ final class MultiSlotWriter {
             LoadMeter load) {
         this.views = views;
         this.storage = storage;
-        this.held = held;
+
         this.executor = executor;
         this.gate = gate;
         this.confirmation = confirmation;
@@ -112,8 +109,10 @@ final class MultiSlotWriter {
         for (int part = 0; part < keys.length; part++) {
             int slot = delete.slotOf(part);
             Attempt attempt = Objects.requireNonNull(header.ofSlot(part).attempt());
-            PrimaryRole role = openRole(delete.whole(), attempt, slot);
-            if (role == null || delete.bySlot().keyCountOf(part) > 1) {
+            PrimaryRole role = executor.roleIfOpen(slot);
+            if (role == null
+                    || gate.mustReturn(delete.whole(), attempt, slot, role.term())
+                    || delete.bySlot().keyCountOf(part) > 1) {
                 continue;
             }
             Row row = storage.rows().find(slot, keys[part], Rows.Need.METADATA);
@@ -131,17 +130,5 @@ final class MultiSlotWriter {
             }
         });
         return absent;
-    }
-
-    /** Returns null unless the attempt may read the slot now. */
-    private @Nullable PrimaryRole openRole(Operation whole, Attempt attempt, int slot) {
-        PrimaryRole role = storage.roles().of(slot);
-        return role != null
-                        && views.accepting()
-                        && !held.isHeld(slot)
-                        && executor.isOpen(role)
-                        && !gate.mustReturn(whole, attempt, slot, role.term())
-                ? role
-                : null;
     }
 }

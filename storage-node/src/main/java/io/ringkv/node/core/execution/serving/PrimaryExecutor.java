@@ -23,6 +23,7 @@ final class PrimaryExecutor {
 
     private final LocalSlots storage;
     private final DurableView views;
+    private final HeldSlots held;
     private final WritePath writes;
     private final OperationReplies replies;
     private final AttemptGate gate;
@@ -33,11 +34,13 @@ final class PrimaryExecutor {
     PrimaryExecutor(
             LocalSlots storage,
             DurableView views,
+            HeldSlots held,
             WritePath writes,
             OperationReplies replies,
             AttemptGate gate) {
         this.storage = storage;
         this.views = views;
+        this.held = held;
         this.writes = writes;
         this.replies = replies;
         this.gate = gate;
@@ -67,8 +70,16 @@ final class PrimaryExecutor {
         return role.holdsRequests() || writes.isLocked(role);
     }
 
-    /** Whether a read would be executed at once. */
-    boolean isOpen(PrimaryRole role) {
+    /** Returns null unless a read of the slot would be executed here at once. */
+    @Nullable
+    PrimaryRole roleIfOpen(int slot) {
+        PrimaryRole role = storage.roles().of(slot);
+        return role != null && views.accepting() && !held.isHeld(slot) && isOpen(role)
+                ? role
+                : null;
+    }
+
+    private boolean isOpen(PrimaryRole role) {
         return role.serves() && !isLocked(role) && !role.awaitsTransaction();
     }
 

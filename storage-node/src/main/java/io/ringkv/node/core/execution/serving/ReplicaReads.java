@@ -19,8 +19,9 @@ import io.ringkv.redis.request.CommandAction;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayDeque;
 import java.util.BitSet;
-import java.util.function.Consumer;
+import java.util.Deque;
 
 /**
  * Serves reads at level {@code one} from this node's replica, whichever of its shards has it, or else from one in its
@@ -37,21 +38,21 @@ final class ReplicaReads {
     private final Peers peers;
     private final FrameSender frames;
     private final OperationReplies replies;
-    private final Consumer<Operation> restart;
+
+    /** The reads that a replica has not answered. The router takes them out, and starts them again. */
+    final Deque<Operation> restarted = new ArrayDeque<>();
 
     /** The slots for which a replica has recently refused a read, such as while its replica catches up. */
     private final BitSet refused = new BitSet();
 
     private long refusalsExpireAt;
 
-    /** @param restart routes a read again */
     ReplicaReads(
             NodeConfig config,
             LocalSlots storage,
             WritePath writes,
             ClusterLinks cluster,
-            OperationReplies replies,
-            Consumer<Operation> restart) {
+            OperationReplies replies) {
         this.config = config;
         this.storage = storage;
         this.writes = writes;
@@ -59,7 +60,6 @@ final class ReplicaReads {
         this.peers = cluster.peers();
         this.frames = cluster.frames();
         this.replies = replies;
-        this.restart = restart;
     }
 
     /** Returns false if the read has to go to the primary. */
@@ -141,7 +141,7 @@ final class ReplicaReads {
         @Override
         public void lost() {
             refused.set(read.slot());
-            restart.accept(read);
+            restarted.add(read);
         }
     }
 }

@@ -41,6 +41,7 @@ public final class RequestPath implements StatsSource {
     private final OrderedRequests ordered;
     private final SplitRequests splits;
 
+    private final ReplicaReads replicaReads;
     private final Redirects redirects;
     private final RequestAdmission admission;
 
@@ -59,7 +60,7 @@ public final class RequestPath implements StatsSource {
         forwarder = new Forwarder(config.rules(), views, replies, cluster.frames(), numbers);
         gate = new AttemptGate(config.rules(), cluster.handshakes(), cache, replies);
         reads = new ReadConfirmation(
-                peers, cluster.handshakes(), replies, cache, config, views::epoch, held::restart);
+                peers, cluster.handshakes(), replies, cache, config, views::epoch);
         writes = new WritePath(
                 config.bounds(),
                 ports,
@@ -87,11 +88,10 @@ public final class RequestPath implements StatsSource {
         redirects = new Redirects(config, views, replies);
         admission = new RequestAdmission(config, replies, scripts, redirects);
 
-        PrimaryExecutor executor = new PrimaryExecutor(storage, views, writes, replies, gate);
+        PrimaryExecutor executor = new PrimaryExecutor(storage, views, held, writes, replies, gate);
         MultiSlotReader multiSlotReader = new MultiSlotReader(
                 views,
                 storage,
-                held,
                 executor,
                 reads,
                 replies,
@@ -101,8 +101,9 @@ public final class RequestPath implements StatsSource {
                 views,
                 forwarder,
                 numbers,
-                new MultiSlotWriter(views, storage, held, executor, gate, reads, replies, load),
+                new MultiSlotWriter(views, storage, executor, gate, reads, replies, load),
                 replies);
+        replicaReads = new ReplicaReads(config, storage, writes, cluster, replies);
         slots = new SlotRequests(
                 config.id(),
                 storage.roles(),
@@ -112,7 +113,7 @@ public final class RequestPath implements StatsSource {
                 executor,
                 gate,
                 writes.longOperations,
-                new ReplicaReads(config, storage, writes, cluster, replies, held::restart),
+                replicaReads,
                 redirects,
                 new WaitTimeouts(views, storage.roles(), writes, intents, reads, replies),
                 load);
@@ -181,8 +182,13 @@ public final class RequestPath implements StatsSource {
         writes.deferred.viewAdopted();
         writes.longOperations.checkPending(now);
         slots.takeBackLongOperations(now);
-        held.requeueRestarted(now);
+        requeueRestartedReads(now);
         slots.viewAdopted(now);
+    }
+
+    private void requeueRestartedReads(long now) {
+        held.addFirst(now, reads.restarted());
+        held.addFirst(now, replicaReads.restarted);
     }
 
     /** Fails the reads and waiting requests that have timed out. */
@@ -233,7 +239,7 @@ public final class RequestPath implements StatsSource {
     /** Ends the turn. Reads that could not be confirmed wait for the next retry. */
     public void endTurn(long now) {
         reads.endTurn(now);
-        held.requeueRestarted(now);
+        requeueRestartedReads(now);
         numbers.endTurn(now);
         cache.shrink();
         writes.evaluations.endTurn();
