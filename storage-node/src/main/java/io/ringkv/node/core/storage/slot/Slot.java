@@ -395,25 +395,8 @@ public final class Slot {
         return new SlotReport(number, syncedTerm, position, transferring, suspect(), digest);
     }
 
-    /** Returns everything that {@link #encodeMetadata} leaves out. */
-    SlotState state() {
-        StoredSessions storedSessions = sessions == null ? NO_SESSIONS : sessions;
-        boolean hasIds = storedSessions.oldestMs() != Long.MAX_VALUE;
-        return new SlotState(
-                syncedTerm,
-                position,
-                digest - SlotDigest.of(watermarks),
-                bytes,
-                counts.keys(),
-                counts.tombstones(),
-                counts.unpurged(),
-                counts.firstExpiryMs() == Long.MAX_VALUE ? 0 : counts.firstExpiryMs(),
-                storedSessions.ids(),
-                hasIds ? storedSessions.oldestMs() : 0,
-                hasIds ? storedSessions.newestMs() + 1 : 0,
-                counts.pages(),
-                counts.garbageLists(),
-                counts.flushedKeys());
+    StoredSessions storedSessions() {
+        return sessions == null ? NO_SESSIONS : sessions;
     }
 
     /** Restores the state. Call it after {@link #restoreMetadata}. */

@@ -31,27 +31,28 @@ record SlotState(
     private static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
-    /** Writes the row to a buffer of {@link #BYTES_MAX} bytes, and returns its length. */
-    int encode(byte[] buffer) {
-        Bytes.putLong(buffer, 0, digest);
+    /** Writes the slot's row to a buffer of {@link #BYTES_MAX} bytes, and returns its length. */
+    static int encode(Slot slot, byte[] buffer) {
+        SlotCounts counts = slot.counts();
+        StoredSessions sessions = slot.storedSessions();
+        boolean hasIds = sessions.oldestMs() != Long.MAX_VALUE;
+        Bytes.putLong(buffer, 0, slot.digest() - SlotDigest.of(slot.watermarks()));
         int end = Long.BYTES;
-        end = put(buffer, end, term);
-        end = put(buffer, end, position);
-        end = put(buffer, end, bytes);
-        end = put(buffer, end, keys);
-        end = put(buffer, end, tombstones);
-        end = put(buffer, end, unpurged);
-        end = put(buffer, end, firstExpiryMs);
-        end = put(buffer, end, ids);
-        end = put(buffer, end, oldestSessionMs);
-        end = put(buffer, end, sessionsEndMs);
-        if (pages > 0 || flushedKeys > 0) {
-            end = put(buffer, put(buffer, end, pages), garbageLists);
+        end = put(buffer, end, slot.syncedTerm());
+        end = put(buffer, end, slot.position());
+        end = put(buffer, end, slot.bytes());
+        end = put(buffer, end, counts.keys());
+        end = put(buffer, end, counts.tombstones());
+        end = put(buffer, end, counts.unpurged());
+        end = put(
+                buffer, end, counts.firstExpiryMs() == Long.MAX_VALUE ? 0 : counts.firstExpiryMs());
+        end = put(buffer, end, sessions.ids());
+        end = put(buffer, end, hasIds ? sessions.oldestMs() : 0);
+        end = put(buffer, end, hasIds ? sessions.newestMs() + 1 : 0);
+        if (counts.pages() > 0 || counts.flushedKeys() > 0) {
+            end = put(buffer, put(buffer, end, counts.pages()), counts.garbageLists());
         }
-        if (flushedKeys > 0) {
-            end = put(buffer, end, flushedKeys);
-        }
-        return end;
+        return counts.flushedKeys() > 0 ? put(buffer, end, counts.flushedKeys()) : end;
     }
 
     private static int put(byte[] to, int at, long number) {

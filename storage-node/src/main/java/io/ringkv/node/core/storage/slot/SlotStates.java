@@ -94,7 +94,7 @@ final class SlotStates {
                     slot.number(),
                     STATE_KEY,
                     buffer,
-                    slot.state().encode(buffer));
+                    SlotState.encode(slot, buffer));
         }
     }
 }
