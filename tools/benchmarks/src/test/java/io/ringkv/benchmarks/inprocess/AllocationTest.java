@@ -12,7 +12,7 @@ import java.lang.management.ManagementFactory;
 
 /**
  * Bounds the bytes that the three cores together allocate per request. Unlike timing, that is nearly the same on every
- * machine. The bounds have about 15 % of headroom, because JIT compilers differ.
+ * machine. The bounds have some headroom, because JIT compilers differ.
  */
 @Tag("slow")
 class AllocationTest {

@@ -15,10 +15,6 @@ import java.util.Collection;
 public interface OperationStore extends KeyStore {
     OperationLimits limits();
 
-    default boolean isInBackground() {
-        return limits().inBackground();
-    }
-
     /** Returns the operation's rows in the key's slot. */
     OperationRows rowsOf(byte[] key);
 

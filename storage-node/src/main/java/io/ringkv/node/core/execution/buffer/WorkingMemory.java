@@ -16,7 +16,8 @@ public final class WorkingMemory {
     private static final long GUARANTEED_BYTES = 256 << 10;
 
     private final @Nullable Reservation reservation;
-    private long bytesMax;
+    private final long bytesMax;
+    private boolean isLifted;
     private long bytes;
     private long scriptBytes;
     private long wantedBytes;
@@ -41,7 +42,15 @@ public final class WorkingMemory {
 
     /** Lets an evaluation on the event loop finish, whatever it still needs. */
     public void liftLimit() {
-        bytesMax = Long.MAX_VALUE;
+        isLifted = true;
+    }
+
+    /** Starts again for another evaluation. Only for memory without a reservation. */
+    public void restart() {
+        isLifted = false;
+        bytes = 0;
+        scriptBytes = 0;
+        wantedBytes = 0;
     }
 
     /** Reserves memory before it is allocated, or throws {@link StoppedException}. */
@@ -60,8 +69,8 @@ public final class WorkingMemory {
     }
 
     private boolean tryAdd(long more) {
-        boolean fits =
-                bytes + more <= bytesMax && (reservation == null || tryReserve(reservation, more));
+        boolean fits = (isLifted || bytes + more <= bytesMax)
+                && (reservation == null || tryReserve(reservation, more));
         wantedBytes = fits ? 0 : bytes + more;
         bytes += fits ? more : 0;
         return fits;

@@ -121,7 +121,7 @@ public final class CommandEvaluator {
             @Nullable Keyspace shared,
             CommandEngine engine,
             ExecutionBudget budget) {
-        if (store.exceedsTurn(request.action()) && !store.isInBackground()) {
+        if (store.exceedsTurn(request.action()) && !store.limits().inBackground()) {
             throw new StoppedException();
         }
         if (request.action().writes() && request.action().isSingleRow()) {
@@ -134,7 +134,7 @@ public final class CommandEvaluator {
                             && request.action() instanceof CommandAction command
                     ? evaluator.tryAllKeys(command)
                     : evaluator.run(request.action());
-            if (store.isInBackground()) {
+            if (store.limits().inBackground()) {
                 store.allRows().forEach(OperationRows::loadReplacedRows);
             }
             stopIfTooLarge(store);
@@ -142,7 +142,7 @@ public final class CommandEvaluator {
         } catch (DamagedCollectionException e) {
             return Reply.error(ErrorCode.COMMAND_FAILED, "ERR " + e.getMessage());
         } catch (StoppedException e) {
-            if (store.isInBackground() && isTooLarge(store)) {
+            if (store.limits().inBackground() && isTooLarge(store)) {
                 return tooLarge(store.limits());
             }
             throw e;
@@ -335,9 +335,7 @@ public final class CommandEvaluator {
     /** On the event loop, the values that were overwritten again count too, because they have taken time. */
     private static boolean isTooLarge(OperationStore store) {
         WriteSize size = store.size();
-        if (size.equals(WriteSize.NONE)) {
-            return false;
-        }
+
         OperationLimits limits = store.limits();
         boolean fits = store.fitsIntoMessage(size);
         return limits.inBackground()

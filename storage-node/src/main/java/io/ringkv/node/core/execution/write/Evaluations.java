@@ -90,7 +90,7 @@ public final class Evaluations {
 
     Evaluation open(long now, long nowMs, Operation first, PrimaryRole role) {
         Evaluation evaluation = spare;
-        if (evaluation == null) {
+        if (evaluation == null || evaluation.store().format() != views.view().format()) {
             return new Evaluation(this, now, nowMs, first, role);
         }
         spare = null;
@@ -108,13 +108,13 @@ public final class Evaluations {
         spare = null;
     }
 
-    OperationRows newBuffer(NewestRows source, SlotLogPosition position, long nowMs) {
-        return new OperationRows(
-                source,
-                position,
-                nowMs,
-                OperationLimits.onEventLoop(bounds, views.view().format()),
-                audience);
+    OperationLimits newLimits() {
+        return OperationLimits.onEventLoop(bounds, views.view().format());
+    }
+
+    OperationRows newBuffer(
+            NewestRows source, SlotLogPosition position, long nowMs, OperationLimits limits) {
+        return new OperationRows(source, position, nowMs, limits, audience);
     }
 
     /** Throws {@link StoppedException} if the keys are in several slots, and there is no consistency group. */
@@ -132,7 +132,7 @@ public final class Evaluations {
 
     /** Returns the rows of a slot for a short read outside of an operation. */
     public OperationRows peek(long now, PrimaryRole role) {
-        return newBuffer(new LocalRows(rows), SlotLogPosition.of(role), millis(now));
+        return newBuffer(new LocalRows(rows), SlotLogPosition.of(role), millis(now), newLimits());
     }
 
     /** Returns the newest row of a key, which may be a tombstone. */
@@ -158,7 +158,7 @@ public final class Evaluations {
         try {
             Decision decision = CommandEvaluator.evaluateInSlot(
                     read,
-                    newBuffer(new LocalRows(rows), position, millis(now)),
+                    newBuffer(new LocalRows(rows), position, millis(now), newLimits()),
                     engine,
                     new TimeSliceBudget());
             return decision.hasLeftSlot() ? null : decision.reply();

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.model.record.Row;
+import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Steps;
@@ -26,6 +27,7 @@ final class PrimaryRows extends LocalRows {
     private static final Row ABSENT = Row.tombstone(0, new byte[0], Version.NONE, null);
 
     final Steps steps;
+    final OperationLimits limits;
 
     private final Evaluations node;
     private final Rows rows;
@@ -49,6 +51,7 @@ final class PrimaryRows extends LocalRows {
         this.node = node;
         this.rows = node.rows;
         this.steps = steps;
+        this.limits = node.newLimits();
         restart(role, now, nowMs);
     }
 
@@ -60,6 +63,7 @@ final class PrimaryRows extends LocalRows {
         lastKey = null;
         lastRow = null;
         steps.restart();
+        limits.memory().restart();
     }
 
     PrimaryRole firstRole() {
@@ -82,7 +86,7 @@ final class PrimaryRows extends LocalRows {
     }
 
     OperationRows newBuffer() {
-        return node.newBuffer(this, SlotLogPosition.of(firstRole), nowMs);
+        return node.newBuffer(this, SlotLogPosition.of(firstRole), nowMs, limits);
     }
 
     void remember(Key key, @Nullable Row row) {

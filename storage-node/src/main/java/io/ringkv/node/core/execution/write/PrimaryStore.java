@@ -4,6 +4,7 @@ import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.MultiSlotStore;
+import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
@@ -254,8 +255,8 @@ final class PrimaryStore extends MultiSlotStore {
     }
 
     @Override
-    public boolean isInBackground() {
-        return false;
+    public OperationLimits limits() {
+        return source.limits;
     }
 
     @Override
