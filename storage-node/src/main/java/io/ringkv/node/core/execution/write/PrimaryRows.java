@@ -42,6 +42,8 @@ final class PrimaryRows extends LocalRows {
     /** Whether the operation is a single command that may read only a part of a long value. */
     private boolean mayReadPart;
 
+    private boolean isInOneSlot;
+
     // Most commands look a key up more than once.
     private @Nullable Key lastKey;
     private @Nullable Row lastRow;
@@ -80,6 +82,7 @@ final class PrimaryRows extends LocalRows {
 
     void beginOperation(Operation operation) {
         freeRows = operation.action().keyCount();
+        isInOneSlot = !operation.request().isCrossSlot();
         mayReadPart = !operation.isWrite()
                 && freeRows == 1
                 && operation.action() instanceof CommandAction;
@@ -153,14 +156,14 @@ final class PrimaryRows extends LocalRows {
         return row == null ? null : row.withoutValue();
     }
 
-    /** The limits of one slot bound what is read from memory in the first. */
+    /** In the first slot, only the disk reads of an operation that names no other slot count. */
     private @Nullable Row charged(Key key, @Nullable Row row) {
         boolean wasInMemory = storeReads == rows.storeReads();
         storeReads = rows.storeReads();
         if (key.slot() != firstRole.slotNumber()) {
             steps.spend((wasInMemory && freeRows-- > 0 ? 0 : STEPS_PER_ROW)
                     + (row == null ? 0 : row.bytes().length / BYTES_PER_STEP));
-        } else if (!wasInMemory) {
+        } else if (!wasInMemory && isInOneSlot) {
             steps.spend(STEPS_PER_ROW);
         }
         return row;
