@@ -5,7 +5,7 @@ import io.ringkv.node.core.execution.buffer.WriteSize;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -21,7 +21,7 @@ final class OtherBuffers {
 
     OtherBuffers(int expected) {
         all = new ArrayList<>(expected);
-        bySlot = new HashMap<>(2 * expected);
+        bySlot = new LinkedHashMap<>(2 * expected);
         touched = new ArrayList<>(expected);
     }
 
