@@ -85,23 +85,6 @@ public record ReplicatedRecord(
                 null);
     }
 
-    /** Returns a copy that is marked as followed by another record of the same operation. */
-    public ReplicatedRecord joinedToNext() {
-        return new ReplicatedRecord(
-                slot,
-                term,
-                previous,
-                replacesLive,
-                key,
-                row,
-                storedId,
-                replacedBytes,
-                true,
-                droppedIds,
-                replies,
-                delta);
-    }
-
     /** Returns a copy that also deletes these request ids of its key. */
     public ReplicatedRecord withDroppedIds(List<StoredRequestId> ids) {
         return new ReplicatedRecord(
@@ -190,6 +173,11 @@ public record ReplicatedRecord(
 
     /** Writes this record into a block, and returns the position after it. */
     public int encode(byte[] to, int at) {
+        return encode(to, at, joined);
+    }
+
+    /** @param joinsNext takes the place of {@link #joined} */
+    public int encode(byte[] to, int at, boolean joinsNext) {
         int p = at;
         Bytes.putShort(to, p, slot);
         p += Short.BYTES;
@@ -202,7 +190,7 @@ public record ReplicatedRecord(
         to[p++] = (byte) ((storedId == null ? 0 : HAS_STORED_ID)
                 | (replacesLive ? REPLACES_LIVE : 0)
                 | (replacedBytes == UNKNOWN_LENGTH ? 0 : HAS_REPLACED_BYTES)
-                | (joined ? JOINED : 0)
+                | (joinsNext ? JOINED : 0)
                 | (droppedIds.isEmpty() ? 0 : HAS_DROPPED_IDS)
                 | (replies.length == 0 ? 0 : HAS_REPLIES)
                 | (delta == null ? 0 : IS_DELTA));

@@ -121,7 +121,7 @@ class RecordTest {
                     .isInstanceOf(IllegalArgumentException.class);
         }
         byte[] incompleteOperation = new byte[block.length];
-        record.joinedToNext().encode(incompleteOperation, 0);
+        record.encode(incompleteOperation, 0, true);
         assertThat(ReplicatedRecord.decodeAll(block)).hasSize(1);
         assertThatThrownBy(() -> ReplicatedRecord.decodeAll(incompleteOperation))
                 .isInstanceOf(IllegalArgumentException.class);

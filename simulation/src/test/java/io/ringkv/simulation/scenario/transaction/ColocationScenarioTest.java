@@ -30,6 +30,7 @@ import java.util.function.BooleanSupplier;
 class ColocationScenarioTest {
     private static final int SECONDS_MAX = 30;
     private static final int PIPELINE = 4;
+    private static final long SLOW_SYNC_NANOS = 1_000_000_000L;
 
     private final Script script =
             new Script(Script.withSlots(Rules.ALL, ClusterSettings.SLOTS_MIN));
@@ -143,6 +144,32 @@ class ColocationScenarioTest {
 
         cluster.coordinators().colocate("off");
         transferUntil(() -> manager().equals(preferred));
+    }
+
+    @Test
+    void writes_that_were_sent_in_the_group_are_committed_after_it_has_ended() {
+        script.colocate();
+        cluster.coordinators().colocate("off");
+        while (cluster.view().group().isOpen()
+                || cluster.core(preferred).epoch() < cluster.view().epoch()) {
+            script.seconds(0.000_1);
+        }
+        script.withholdViews(preferred, true);
+        script.cutOneWay(cluster.coordinators().first(), preferred);
+        script.waitFor("the end of the group", () -> !cluster.view().group().exists());
+        others.forEach(node -> cluster.disks().of(node).delaySyncs(SLOW_SYNC_NANOS));
+        List<RedisClient> writers = accounts.stream()
+                .map(key -> script.redis(preferred).send("SET " + key + " 0"))
+                .toList();
+        script.seconds(0.01);
+
+        script.withholdViews(preferred, false);
+        script.heal();
+        others.forEach(node -> cluster.disks().of(node).delaySyncs(0));
+        script.seconds(1.5);
+
+        assertThat(writers)
+                .allSatisfy(writer -> assertThat(writer.received()).containsExactly("OK"));
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +41,9 @@ public final class Peer {
         void lost();
     }
 
-    /** The content of one stream position. It is notified when the peer acknowledges the position. */
+    /** A message in the stream, or the records of one operation. */
     public interface StreamEntry {
+        /** @param streamPosition the entry's last one */
         void acknowledged(long streamPosition);
 
         /** Prefetches the data that the acknowledgement will need into the CPU cache. The result is meaningless. */
@@ -67,7 +67,8 @@ public final class Peer {
         static final Lease NONE = new Lease(0, 0);
     }
 
-    private record Sent(StreamEntry entry, int bytes) {}
+    /** @param end the stream position after the entry */
+    private record Sent(StreamEntry entry, long end, int bytes) {}
 
     private static final String STREAM_TAG = "s";
 
@@ -86,6 +87,7 @@ public final class Peer {
     private long transitNanos;
     private final Deque<Sent> inFlight = new ArrayDeque<>();
     private long firstInFlight;
+    private long nextPosition;
     private long inFlightBytes;
     private boolean hasOverflowed;
     private long transferBytes;
@@ -109,6 +111,9 @@ public final class Peer {
     private byte[] records = new byte[RECORD_BUFFER_INITIAL_BYTES];
     private int recordsLength;
     private int recordsCount;
+    /** The size of the records that {@link #endOperation} will cover. */
+    private int operationBytes;
+
     private long confirmedRound;
     private boolean isConfirming;
     private Lease lease = Lease.NONE;
@@ -158,6 +163,7 @@ public final class Peer {
 
         inFlight.clear();
         firstInFlight = 0;
+        nextPosition = 0;
         addInFlight(-inFlightBytes);
         lagMark = 0;
         drainMark = 0;
@@ -306,7 +312,7 @@ public final class Peer {
 
     /** Returns the position of the next entry. */
     public long nextPosition() {
-        return firstInFlight + inFlight.size();
+        return nextPosition;
     }
 
     public long inFlightBytes() {
@@ -383,22 +389,29 @@ public final class Peer {
     }
 
     /** Adds a record to the message that is sent at the end of this event loop turn. */
-    public void stream(ReplicatedRecord record, StreamEntry entry) {
+    public void stream(ReplicatedRecord record, boolean joinsNext) {
         int bytes = record.wireBytes();
         if (recordsLength + bytes > records.length) {
             records = Arrays.copyOf(records, Math.max(records.length * 2, recordsLength + bytes));
         }
-        recordsLength = record.encode(records, recordsLength);
+        recordsLength = record.encode(records, recordsLength, joinsNext);
         recordsCount++;
-        inFlight.add(new Sent(entry, bytes));
-        addInFlight(bytes);
+        nextPosition++;
+        operationBytes += bytes;
+    }
+
+    /** Follows the last record of an operation. */
+    public void endOperation(StreamEntry entry) {
+        inFlight.add(new Sent(entry, nextPosition, operationBytes));
+        addInFlight(operationBytes);
+        operationBytes = 0;
     }
 
     /** Sends a message that takes one position of the stream, such as a chunk of a slot transfer. */
     public void streamMessage(Request.Builder request, int bytes, StreamEntry entry) {
         flush();
         sendOneWay(request.tag(STREAM_TAG).option(Option.POS, nextPosition()).build());
-        inFlight.add(new Sent(entry, bytes));
+        inFlight.add(new Sent(entry, ++nextPosition, bytes));
         addInFlight(bytes);
         transferBytes += entry.isTransferChunk() ? bytes : 0;
         transferChunks += entry.isTransferChunk() ? 1 : 0;
@@ -443,17 +456,19 @@ public final class Peer {
     public void acknowledge(long position) {
         InvariantViolation.require(
                 position <= nextPosition(), "a peer acknowledges only what was sent");
-        Iterator<Sent> next = inFlight.iterator();
-        for (long i = firstInFlight; i < position; i++) {
-            prefetchSink += next.next().entry.prefetch();
+        for (Sent sent : inFlight) {
+            if (sent.end > position) {
+                break;
+            }
+            prefetchSink += sent.entry.prefetch();
         }
-        while (firstInFlight < position) {
+        while (!inFlight.isEmpty() && inFlight.element().end <= position) {
             Sent sent = inFlight.remove();
             addInFlight(-sent.bytes);
             transferBytes -= sent.entry.isTransferChunk() ? sent.bytes : 0;
             transferChunks -= sent.entry.isTransferChunk() ? 1 : 0;
-            long at = firstInFlight++;
-            sent.entry.acknowledged(at);
+            firstInFlight = sent.end;
+            sent.entry.acknowledged(sent.end - 1);
         }
     }
 }

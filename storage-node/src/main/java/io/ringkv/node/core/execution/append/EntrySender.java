@@ -4,15 +4,13 @@ import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.Follower;
+import io.ringkv.node.core.replication.primary.GroupFrame;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 
 import java.util.List;
 
 /** Adds the entries of the slots' logs to the replication streams of their followers. */
 final class EntrySender {
-    /** The stream entry of each record of a log entry but the last; its acknowledgement alone commits nothing. */
-    private static final Peer.StreamEntry NON_FINAL_RECORD = streamPosition -> {};
-
     /** An entry in flight to one follower. */
     private record WriteEntry(Follower follower, long sequence) implements Peer.StreamEntry {
         @Override
@@ -38,34 +36,51 @@ final class EntrySender {
         }
     }
 
-    /** Sends entries for slots of the consistency group, which have the same followers. Each follower applies them atomically (rule S1). */
-    void sendTogether(List<LogEntry> entries) {
-        PrimaryRole first = entries.get(0).role();
+    /** Sends the entries that were last added to a frame. Each follower of the whole group applies them atomically (rule S1). */
+    void sendTogether(List<LogEntry> entries, GroupFrame frame) {
+        // All slots have the same followers, and those of the first one are in the CPU cache.
+        PrimaryRole first = frame.group().roles().get(0);
         int bytes = 0;
-        for (LogEntry entry : entries) {
-            bytes += entry.bytes();
+        for (int i = 0; i < entries.size(); i++) {
+            bytes += entries.get(i).bytes();
         }
         for (int i = 0; i < first.followers().size(); i++) {
             Follower ofFirst = first.followers().get(i);
-            boolean joins = ofFirst.followsGroup()
+            if (ofFirst.followsGroup()
                     && first.rules().isEnabled(Rule.S1)
-                    && tryMakeRoom(ofFirst, bytes);
-            int left = entries.size();
-            for (LogEntry entry : entries) {
-                Follower follower = entry.role().followers().get(i);
-                if (joins) {
-                    stream(follower, entry, --left > 0);
-                } else {
-                    sendAlone(follower, entry);
+                    && tryMakeRoom(ofFirst, bytes)) {
+                stream(ofFirst.peer(), entries);
+                ofFirst.peer().endOperation(frame.lastEntriesFor(ofFirst, entries.size()));
+            } else {
+                for (LogEntry entry : entries) {
+                    sendAlone(entry.role().followers().get(i), entry);
                 }
             }
         }
     }
 
-    private void sendAlone(Follower follower, LogEntry entry) {
-        if (follower.receivesRecords() && tryMakeRoom(follower, entry.bytes())) {
-            stream(follower, entry, false);
+    private static void stream(Peer peer, List<LogEntry> entries) {
+        for (int i = 0; i < entries.size(); i++) {
+            List<ReplicatedRecord> records = entries.get(i).records();
+            for (int j = 0; j < records.size(); j++) {
+                peer.stream(records.get(j), i < entries.size() - 1 || j < records.size() - 1);
+            }
         }
+    }
+
+    private void sendAlone(Follower follower, LogEntry entry) {
+        if (!follower.receivesRecords() || !tryMakeRoom(follower, entry.bytes())) {
+            return;
+        }
+        List<ReplicatedRecord> records = entry.records();
+        // During a transfer, the replica may lack the row that a delta applies to.
+        boolean takesDeltas = follower.state() == Follower.State.IN_SYNC;
+        for (int i = 0; i < records.size(); i++) {
+            ReplicatedRecord record = records.get(i);
+            follower.peer().stream(
+                    takesDeltas ? record : record.withDelta(null), i < records.size() - 1);
+        }
+        follower.peer().endOperation(new WriteEntry(follower, entry.lastSequence()));
     }
 
     private boolean tryMakeRoom(Follower follower, int bytes) {
@@ -74,21 +89,5 @@ final class EntrySender {
             follower.outOfSync(0);
         }
         return hasRoom;
-    }
-
-    private static void stream(Follower follower, LogEntry entry, boolean joinsNext) {
-        List<ReplicatedRecord> records = entry.records();
-        for (int i = 0; i < records.size() - 1; i++) {
-            follower.peer().stream(recordFor(follower, records.get(i)), NON_FINAL_RECORD);
-        }
-        ReplicatedRecord last = recordFor(follower, records.get(records.size() - 1));
-        follower.peer().stream(
-                joinsNext ? last.joinedToNext() : last,
-                new WriteEntry(follower, last.row().sequence()));
-    }
-
-    /** During a transfer, the replica may lack the row that a delta applies to. */
-    private static ReplicatedRecord recordFor(Follower follower, ReplicatedRecord record) {
-        return follower.state() == Follower.State.IN_SYNC ? record : record.withDelta(null);
     }
 }

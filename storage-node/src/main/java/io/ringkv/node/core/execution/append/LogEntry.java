@@ -93,6 +93,10 @@ public final class LogEntry implements ReplyCache.Replicated {
         bytes = size;
     }
 
+    long lastSequence() {
+        return records.get(records.size() - 1).row().sequence();
+    }
+
     Key keyOf(int index) {
         return index == 0 ? Objects.requireNonNull(firstKey) : laterKeys.get(index - 1);
     }

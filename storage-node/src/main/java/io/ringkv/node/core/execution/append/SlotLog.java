@@ -7,6 +7,7 @@ import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.execution.buffer.PageWrite;
+import io.ringkv.node.core.replication.primary.GroupFrame;
 import io.ringkv.node.core.replication.primary.GroupRole;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -49,7 +50,13 @@ public final class SlotLog {
     private final EntrySender sender;
     private final List<LogEntry> unsent = new ArrayList<>();
     private boolean isAtomic;
+    /** This turn's entries in the consistency group. A further frame starts if its term ends within the turn. */
+    private final List<GroupFrame> frames = new ArrayList<>(1);
+
+    private int lastFrameSize;
+    /** This turn's entries in other slots. */
     private List<LocalWrite> writtenThisTurn = new ArrayList<>();
+
     private final List<AppendListener> listeners = new ArrayList<>(0);
 
     private BiConsumer<PrimaryRole, byte[]> onNewGarbageList = (role, key) -> {};
@@ -88,6 +95,11 @@ public final class SlotLog {
 
     /** This node's own replica counts toward the quorum once the turn's writes are durable (rule W2). */
     public void endTurn(DurableEffects durableEffects) {
+        for (GroupFrame frame : frames) {
+            durableEffects.afterTurn(frame::storedLocally);
+            lastFrameSize = frame.size();
+        }
+        frames.clear();
         if (!writtenThisTurn.isEmpty()) {
             List<LocalWrite> written = writtenThisTurn;
             writtenThisTurn = new ArrayList<>(written.size());
@@ -146,7 +158,7 @@ public final class SlotLog {
         for (int i = 0; i <= last; i++) {
             Key key = entry.keyOf(i);
             ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, records.get(i));
-            record = i < last ? record.joinedToNext() : record.withReplies(entry.replies());
+            record = i < last ? record : record.withReplies(entry.replies());
             bytes += record.wireBytes();
             if (record.replacesLive()) {
                 record = record.withDelta(rows.deltaTo(role.slotNumber(), key, record.row()));
@@ -154,18 +166,17 @@ public final class SlotLog {
             apply(role, key, record, entry.keepsExpiry(i), writer);
             records.set(i, record);
         }
-        long sequence = records.get(last).row().sequence();
         entry.bytes(bytes);
         GroupRole group = role.group();
-        if (group != null) {
-            group.state().advance(records.size());
-        }
-        if (isAtomic && !role.followers().isEmpty()) {
-            unsent.add(entry);
-        } else {
+        if (group == null) {
             sender.send(entry);
+            writtenThisTurn.add(new LocalWrite(role, entry.lastSequence()));
+        } else {
+            group.state().advance(records.size());
+            frameOf(group).add(role, entry.lastSequence());
+            unsent.add(entry);
+            sendUnlessAtomic();
         }
-        writtenThisTurn.add(new LocalWrite(role, sequence));
         long tombstones = role.slot().counts().unpurged();
         if (tombstones != tombstonesBefore) {
             onTombstones.accept(role, tombstones - tombstonesBefore);
@@ -177,10 +188,21 @@ public final class SlotLog {
         isAtomic = true;
         rows.atomically(appends);
         isAtomic = false;
-        if (!unsent.isEmpty()) {
-            sender.sendTogether(unsent);
+        sendUnlessAtomic();
+    }
+
+    private void sendUnlessAtomic() {
+        if (!isAtomic && !unsent.isEmpty()) {
+            sender.sendTogether(unsent, frames.get(frames.size() - 1));
             unsent.clear();
         }
+    }
+
+    private GroupFrame frameOf(GroupRole group) {
+        if (frames.isEmpty() || frames.get(frames.size() - 1).group() != group) {
+            frames.add(new GroupFrame(group, lastFrameSize));
+        }
+        return frames.get(frames.size() - 1);
     }
 
     /** Appends a record that changes nothing, with replies for the cache. */

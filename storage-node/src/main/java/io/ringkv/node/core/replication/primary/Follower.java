@@ -67,6 +67,7 @@ public final class Follower {
     }
 
     void leaveGroup() {
+        matchSequence = matchSequence();
         inGroup = null;
         countMatch();
     }
@@ -78,6 +79,11 @@ public final class Follower {
     /** Whether the replica gets the records of all slots of the consistency group. */
     public boolean followsGroup() {
         return inGroup != null && inGroup.getsAllRecords();
+    }
+
+    /** Whether the {@link GroupFrame}s count the replica's acknowledgements, without this object. */
+    boolean countsWithGroup() {
+        return inGroup != null && isVoter() && inGroup.isComplete();
     }
 
     /** Whether the replica is in sync, and in the consistency group also with all other slots. */
@@ -306,11 +312,13 @@ public final class Follower {
 
     /** Whether the replica has every write of this term, as far as this node knows. */
     public boolean isCaughtUp() {
-        return matchSequence >= role.lastSequence();
+        return matchSequence() >= role.lastSequence();
     }
 
     /** Returns the highest sequence of this term that the replica is known to have in sync; -1 for none. */
     public long matchSequence() {
-        return matchSequence;
+        return countsWithGroup()
+                ? Math.max(matchSequence, role.matchSequence(index))
+                : matchSequence;
     }
 }

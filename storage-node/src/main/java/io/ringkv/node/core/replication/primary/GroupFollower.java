@@ -83,6 +83,15 @@ public final class GroupFollower {
         return state.compareTo(State.ENDING) >= 0;
     }
 
+    /** Whether the replica has a prefix of the group's records, so that an acknowledgement counts in every slot. */
+    boolean isComplete() {
+        return state == State.COMPLETE && slotsInSync == slots.size();
+    }
+
+    void dissolve() {
+        state = State.OUT_OF_SYNC;
+    }
+
     boolean counts() {
         return state == State.COMPLETE || !group.rules().isEnabled(Rule.S3);
     }

@@ -6,10 +6,14 @@ import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.slot.GroupState;
 import io.ringkv.protocol.record.Version;
+import io.ringkv.protocol.view.SlotSet;
 import io.ringkv.protocol.view.View;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** This node's role as primary of the consistency group in one term. It decides when each follower may catch up. */
@@ -23,6 +27,7 @@ public final class GroupRole {
     private final Rules rules;
     private final List<PrimaryRole> roles = new ArrayList<>();
     private final List<GroupFollower> followers = new ArrayList<>();
+    private @Nullable QuorumTracker tracker;
     private Version recovered = Version.NONE;
     private int recoveredSlots;
     private boolean awaitsReplica;
@@ -52,8 +57,18 @@ public final class GroupRole {
 
     /** Call this before the role has followers. */
     public void add(PrimaryRole role) {
+        if (tracker == null) {
+            tracker =
+                    new QuorumTracker(SlotSet.SLOTS, role.assignment().voters().size());
+        }
         roles.add(role);
         role.group(this);
+        role.shareTracker(tracker, role.slotNumber());
+    }
+
+    /** Has a row for each slot number. */
+    QuorumTracker tracker() {
+        return Objects.requireNonNull(tracker);
     }
 
     GroupFollower add(Follower ofSlot) {
@@ -116,6 +131,7 @@ public final class GroupRole {
                 role.followers().forEach(Follower::leaveGroup);
             }
         }
+        followers.forEach(GroupFollower::dissolve);
     }
 
     /** Takes the followers' next steps. Returns whether the slots of one of them can be queried now. */

@@ -285,7 +285,7 @@ public final class PrimaryRole extends WriteQuorum {
 
     /** Returns the sequence of this term that every replica has, learners included; -1 while one is not in sync. */
     public long replicatedToAll() {
-        long replicatedThrough = ownMatchSequence();
+        long replicatedThrough = matchSequence(selfIndex());
         for (Follower follower : followers) {
             boolean inSync = follower.state() == Follower.State.IN_SYNC;
             replicatedThrough = Math.min(
@@ -326,13 +326,17 @@ public final class PrimaryRole extends WriteQuorum {
 
     /** Loads the first and last fields of this object into the CPU cache. The result is meaningless. */
     public long prefetch() {
-        return slotNumber + lastSequence() + (serves ? 1 : 0) + followers.size();
+        return slotNumber
+                + lastSequence()
+                + (serves ? 1 : 0)
+                + (active() ? 1 : 0)
+                + lastWriteNumber;
     }
 
     /** Prefetches the other objects that a write needs. */
     public long prefetchForWrite() {
         long read = slot.prefetch() + prefetchForReply();
-        for (int i = 0; i < followers.size(); i++) {
+        for (int i = 0; group == null && i < followers.size(); i++) {
             read += followers.get(i).matchSequence() + followers.get(i).state().ordinal();
         }
         return read;

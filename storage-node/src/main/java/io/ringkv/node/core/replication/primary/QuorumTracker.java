@@ -5,45 +5,56 @@ import io.ringkv.model.cluster.Majority;
 import java.util.Arrays;
 
 /**
- * Counts acknowledgements. For each voter it keeps the highest sequence that the voter has, or {@link #NOTHING} before
- * the voter has the term's recovered state. It knows nothing of messages. The size of a replica set never changes
- * within a term.
+ * Counts acknowledgements. For each voter it keeps the highest sequence that the voter has, or {@link #NOTHING} before the voter has the
+ * term's recovered state. The size of a replica set never changes within a term.
+ *
+ * <p>The consistency group has one tracker with a row for each slot, because an acknowledgement covers hundreds of slots, and objects for each
+ * would cost several cache misses. Any other slot has a tracker with one row.
  */
 final class QuorumTracker {
     static final long NOTHING = -1;
-
     private static final String[] ACKS_OF_THREE = {"0/3", "1/3", "2/3", "3/3"};
     private static final String[] ACKS_OF_ONE = {"0/1", "1/1"};
 
-    private final long[] matchSequence;
+    private final int voters;
+    /** A row has the sequence of each voter, and then 1 if a reply waits for them. */
+    private final long[] cells;
 
-    QuorumTracker(int voters) {
-        matchSequence = new long[voters];
-        Arrays.fill(matchSequence, NOTHING);
+    QuorumTracker(int rows, int voters) {
+        this.voters = voters;
+        cells = new long[rows * (voters + 1)];
+        Arrays.fill(cells, NOTHING);
+    }
+
+    private int cell(int row, int column) {
+        return row * (voters + 1) + column;
     }
 
     /** Notes that the voter has everything up to this sequence. */
-    void raise(int voter, long sequence) {
-        matchSequence[voter] = Math.max(matchSequence[voter], sequence);
+    void raise(int row, int voter, long sequence) {
+        cells[cell(row, voter)] = Math.max(matchSequence(row, voter), sequence);
     }
 
-    /**
-     * Returns the voter's sequence. It stays when the voter falls out of sync, because its acknowledgements remain
-     * valid.
-     */
-    long matchSequence(int voter) {
-        return matchSequence[voter];
+    /** Returns the voter's sequence. It stays when the voter falls out of sync, because its acknowledgements remain valid. */
+    long matchSequence(int row, int voter) {
+        return cells[cell(row, voter)];
     }
 
-    /**
-     * Returns the highest sequence that a majority has. This runs for every acknowledgement, and replica sets are
-     * small.
-     */
-    long majority() {
-        int needed = Majority.of(matchSequence.length);
+    boolean isAwaited(int row) {
+        return cells[cell(row, voters)] == 1;
+    }
+
+    void setAwaited(int row, boolean isAwaited) {
+        cells[cell(row, voters)] = isAwaited ? 1 : 0;
+    }
+
+    /** Returns the highest sequence that a majority has. Replica sets are small. */
+    long majority(int row) {
+        int needed = Majority.of(voters);
         long highest = NOTHING;
-        for (long sequence : matchSequence) {
-            if (sequence > highest && count(sequence) >= needed) {
+        for (int voter = 0; voter < voters; voter++) {
+            long sequence = matchSequence(row, voter);
+            if (sequence > highest && count(row, sequence) >= needed) {
                 highest = sequence;
             }
         }
@@ -51,33 +62,33 @@ final class QuorumTracker {
     }
 
     /** Returns the highest sequence that every voter has. */
-    long all() {
+    long all(int row) {
         long lowest = Long.MAX_VALUE;
-        for (long sequence : matchSequence) {
-            lowest = Math.min(lowest, sequence);
+        for (int voter = 0; voter < voters; voter++) {
+            lowest = Math.min(lowest, matchSequence(row, voter));
         }
         return lowest;
     }
 
     /** Returns the number of voters that have this sequence. */
-    int count(long sequence) {
+    int count(int row, long sequence) {
         int count = 0;
-        for (long matched : matchSequence) {
-            count += matched >= sequence ? 1 : 0;
+        for (int voter = 0; voter < voters; voter++) {
+            count += matchSequence(row, voter) >= sequence ? 1 : 0;
         }
         return count;
     }
 
     /** Returns the {@code acks} field of a reply for this sequence, such as {@code 2/3}. */
-    String acks(long sequence) {
-        return switch (matchSequence.length) {
-            case 1 -> ACKS_OF_ONE[count(sequence)];
-            case 3 -> ACKS_OF_THREE[count(sequence)];
-            default -> count(sequence) + "/" + matchSequence.length;
+    String acks(int row, long sequence) {
+        return switch (voters) {
+            case 1 -> ACKS_OF_ONE[count(row, sequence)];
+            case 3 -> ACKS_OF_THREE[count(row, sequence)];
+            default -> count(row, sequence) + "/" + voters;
         };
     }
 
     int voters() {
-        return matchSequence.length;
+        return voters;
     }
 }

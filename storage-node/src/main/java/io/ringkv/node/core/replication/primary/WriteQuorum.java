@@ -24,7 +24,8 @@ import java.util.List;
 public abstract sealed class WriteQuorum permits PrimaryRole {
     private final int selfIndex;
     private final int majority;
-    private final QuorumTracker tracker;
+    private QuorumTracker tracker;
+    private int row;
     private final OperationReplies replies;
     private final Rules rules;
 
@@ -32,6 +33,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     private @Nullable PendingWrites pending;
 
     private long lastSequence;
+    /** What {@link #committed()} has last found. */
     private long committed = QuorumTracker.NOTHING;
 
     private boolean inheritsWrites;
@@ -40,7 +42,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     WriteQuorum(int voters, int selfIndex, OperationReplies replies, Rules rules) {
         this.selfIndex = selfIndex;
         this.majority = Majority.of(voters);
-        this.tracker = new QuorumTracker(voters);
+        this.tracker = new QuorumTracker(1, voters);
         this.replies = replies;
         this.rules = rules;
     }
@@ -50,9 +52,19 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     /** Adds this role to the list of roles with pending writes, which are checked for timeouts. */
     abstract void addToBusyList();
 
-    /** Returns the sequence up to which this node itself has everything. */
-    long ownMatchSequence() {
-        return tracker.matchSequence(selfIndex);
+    /** Call this before anything is acknowledged. */
+    void shareTracker(QuorumTracker shared, int ownRow) {
+        tracker = shared;
+        row = ownRow;
+    }
+
+    int selfIndex() {
+        return selfIndex;
+    }
+
+    /** Returns the sequence up to which a voter has acknowledged everything. */
+    long matchSequence(int voter) {
+        return tracker.matchSequence(row, voter);
     }
 
     /**
@@ -61,8 +73,8 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
      */
     public long committedBeforeWritesAtLevelAll() {
         return pending == null
-                ? committed
-                : Math.min(committed, pending.firstSequenceAt(Level.ALL) - 1);
+                ? committed()
+                : Math.min(committed(), pending.firstSequenceAt(Level.ALL) - 1);
     }
 
     /** Returns the safety rules of this node. */
@@ -84,7 +96,15 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
 
     /** Returns the highest sequence that a majority has. Only writes up to it may be visible to clients. */
     public long committed() {
+        if (committed < lastSequence) {
+            committed = rules.isEnabled(Rule.W2) ? tracker.majority(row) : matchSequence(selfIndex);
+        }
         return committed;
+    }
+
+    /** Like a comparison with {@link #committed}, which may cost a cache miss. */
+    public boolean isCommitted(long sequence) {
+        return sequence <= committed || sequence <= committed();
     }
 
     /** A primary outside its replica set would be a bug. */
@@ -99,6 +119,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
             addToBusyList();
         }
         pending.add(write);
+        tracker.setAwaited(row, true);
         replies.hold(write.success());
     }
 
@@ -146,31 +167,29 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     /** Returns the sequence up to which writes at this consistency level can be acknowledged. */
     private long replicatedThrough(Level level) {
         return switch (level) {
-            case ONE -> tracker.matchSequence(selfIndex);
-            case QUORUM -> committed;
-            case ALL -> tracker.all();
+            case ONE -> tracker.matchSequence(row, selfIndex);
+            case QUORUM -> committed();
+            case ALL -> tracker.all(row);
         };
     }
 
     /** Records that this node itself has everything up to this sequence. */
     public void storedLocally(long sequence) {
-        tracker.raise(selfIndex, sequence);
-        advanceCommit();
+        tracker.raise(row, selfIndex, sequence);
+        replyToCommitted();
     }
 
     /** Records that a follower has everything up to this sequence. Learners never count (rules T4 and W2). */
     void replicatedThrough(Follower follower, long sequence) {
         if (follower.isVoter() || !rules.isEnabled(Rule.T4)) {
             // Without rule T4, a learner counts instead of the last voter.
-            tracker.raise(follower.isVoter() ? follower.index() : tracker.voters() - 1, sequence);
-            advanceCommit();
+            tracker.raise(
+                    row, follower.isVoter() ? follower.index() : tracker.voters() - 1, sequence);
+            replyToCommitted();
         }
     }
 
-    private void advanceCommit() {
-        long onMajority =
-                rules.isEnabled(Rule.W2) ? tracker.majority() : tracker.matchSequence(selfIndex);
-        committed = Math.max(committed, onMajority);
+    void replyToCommitted() {
         for (PendingWrites queue = pending; queue != null; queue = queue.nextLevel()) {
             long through = replicatedThrough(queue.level());
             for (PendingWrite next = queue.poll(through);
@@ -180,10 +199,11 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
                 succeed(next);
             }
         }
+        tracker.setAwaited(row, !idle());
     }
 
     private void succeed(PendingWrite write) {
-        String acks = tracker.acks(write.sequence());
+        String acks = tracker.acks(row, write.sequence());
         if (Traces.isTraced(write.operation())) {
             replies.traces().acknowledged(write.operation(), holders(write.sequence()));
         }
@@ -194,7 +214,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     private List<String> holders(long sequence) {
         List<String> holders = new ArrayList<>();
         for (int i = 0; i < tracker.voters(); i++) {
-            if (tracker.matchSequence(i) >= sequence) {
+            if (tracker.matchSequence(row, i) >= sequence) {
                 holders.add(assignment().voters().get(i).node());
             }
         }
@@ -232,7 +252,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
                 write.operation(),
                 Reply.error(rules.isEnabled(Rule.W3) ? code : ErrorCode.UNAVAILABLE, text)
                         .with("v", write.version())
-                        .with("acks", tracker.count(write.sequence()))
+                        .with("acks", tracker.count(row, write.sequence()))
                         .with("need", need));
     }
 
@@ -249,7 +269,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
 
     /** Prefetches the objects that the reply to a write needs. */
     public long prefetchForReply() {
-        return committed + tracker.matchSequence(selfIndex) + (idle() ? 0 : 1);
+        return committed + tracker.matchSequence(row, selfIndex) + (idle() ? 0 : 1);
     }
 
     /** Whether no write waits for its replicas. */
