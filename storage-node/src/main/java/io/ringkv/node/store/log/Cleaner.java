@@ -121,6 +121,11 @@ final class Cleaner {
     /** Returns the bytes read, or -1 at the end of the segment. */
     private int copyBatch(Segment from, BatchReader batches) throws IOException {
         try {
+            int skipped = batches.nextLength();
+            if (skipped > 0 && !from.mayBeLive(batches.offset(), skipped)) {
+                batches.skip(skipped);
+                return skipped;
+            }
             if (!batches.next()) {
                 return batches.offset() < from.length
                         ? fallBackToIndex(from, "is damaged at " + batches.offset())
@@ -185,7 +190,7 @@ final class Cleaner {
                 record += size) {
             size = Records.size(batchData, record);
             long offset = batches.offset() + record - batch;
-            if (!from.mayBeLive(offset)) {
+            if (!from.mayBeLive(offset, 1)) {
                 continue;
             }
             if (record >= prefetched) {

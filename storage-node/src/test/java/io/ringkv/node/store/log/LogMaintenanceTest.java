@@ -232,6 +232,24 @@ class LogMaintenanceTest {
         }
     }
 
+    @Test
+    void compaction_does_not_read_the_batches_that_have_no_live_row() {
+        MemoryFiles files = new MemoryFiles();
+        LogConfig sizes = LogConfigs.of(1 << 20, 1 << 20, 2, 64 << 20);
+        try (LogStore store = LogRecovery.open(temp, files, sizes, Runnable::run)) {
+            for (int i = 0; i < 100; i++) {
+                put(store, 0, "hot", ROW.repeat(1_000));
+                if (i % 10 == 5) {
+                    put(store, 0, "cold" + i, ROW);
+                }
+            }
+
+            assertThat(files.names()).doesNotContain(Segment.name(1));
+            assertThat(files.bytesRead).isLessThan(3 << 20);
+            assertThat(get(store, 0, "cold5")).isEqualTo(ROW);
+        }
+    }
+
     /** Leaves a first segment with a dead row, a live one in the same batch, and many more live ones. */
     private Path firstSegmentWithOneDeadRow(LogStore store) {
         try (StoreBatch batch = store.newBatch()) {

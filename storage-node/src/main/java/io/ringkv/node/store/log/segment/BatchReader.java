@@ -7,6 +7,7 @@ import java.util.zip.CRC32C;
 /** Reads the batches of a segment sequentially, as long as they are intact. */
 public final class BatchReader {
     private static final int BUFFER_BYTES = 256 << 10;
+    private static final int HEADER_READ_BYTES = 4 << 10;
 
     private final LogFile file;
     private final long limit;
@@ -34,15 +35,9 @@ public final class BatchReader {
 
     /** Advances to the next batch. Returns false at the end, and if what follows is not an intact batch. */
     public boolean next() throws IOException {
-        begin += length;
-        length = 0;
-        if (!ensureBuffered(Records.BATCH_HEADER_BYTES)
-                || !Records.isBatchHeader(data, begin, crc)) {
-            return false;
-        }
-        int announced = Records.batchLength(data, begin);
-        if (announced < Records.BATCH_HEADER_BYTES
-                || !ensureBuffered(announced)
+        int announced = nextLength(BUFFER_BYTES);
+        if (announced < 0
+                || !ensureBuffered(announced, BUFFER_BYTES)
                 || !Records.areIntact(data, begin, crc)) {
             return false;
         }
@@ -50,13 +45,31 @@ public final class BatchReader {
         return true;
     }
 
-    /** Skips bytes that are not a batch. */
+    /** Returns the length of the next batch without reading its records, so that it can be skipped; -1 if no batch follows. */
+    public int nextLength() throws IOException {
+        return nextLength(HEADER_READ_BYTES);
+    }
+
+    private int nextLength(int readAheadBytes) throws IOException {
+        begin += length;
+        length = 0;
+        if (!ensureBuffered(Records.BATCH_HEADER_BYTES, readAheadBytes)
+                || !Records.isBatchHeader(data, begin, crc)) {
+            return -1;
+        }
+        int announced = Records.batchLength(data, begin);
+        return announced < Records.BATCH_HEADER_BYTES || announced > limit - offset()
+                ? -1
+                : announced;
+    }
+
+    /** Skips bytes at the {@link #offset}, when there is no current batch. */
     public void skip(int bytes) {
         begin += bytes;
     }
 
     /** Whether this many bytes follow. Reads them if they are not buffered yet. */
-    private boolean ensureBuffered(int bytes) throws IOException {
+    private boolean ensureBuffered(int bytes, int readAheadBytes) throws IOException {
         if (bytes > limit - offset()) {
             return false;
         }
@@ -70,14 +83,14 @@ public final class BatchReader {
             data = target;
             begin = 0;
             end = unreadBytes;
-            fill();
+            fill(Math.max(bytes, readAheadBytes));
         }
         return end - begin >= bytes;
     }
 
-    private void fill() throws IOException {
-        while (end < data.length) {
-            buffer.clear().limit(Math.min(buffer.capacity(), data.length - end));
+    private void fill(int bytes) throws IOException {
+        while (end < bytes) {
+            buffer.clear().limit(Math.min(buffer.capacity(), bytes - end));
             file.read(buffer, at + end);
             int read = buffer.flip().limit();
             if (read == 0) {

@@ -54,10 +54,16 @@ public final class Segment {
         }
     }
 
-    /** Returns false if the row at this offset is known to be dead, which saves a lookup in the index. */
-    public boolean mayBeLive(long offset) {
-        long block = offset >>> BLOCK_SHIFT;
-        return block >= COUNTED_BLOCKS || liveRows[(int) block] > 0;
+    /** Returns false if all rows that start in this range are known to be dead, which saves reading them and looking them up. */
+    public boolean mayBeLive(long offset, int bytes) {
+        for (long block = offset >>> BLOCK_SHIFT;
+                block <= offset + bytes - 1 >>> BLOCK_SHIFT;
+                block++) {
+            if (block >= COUNTED_BLOCKS || liveRows[(int) block] > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void emptied(int saves, long cursors) {
