@@ -32,7 +32,7 @@ import java.util.function.LongSupplier;
  * The state that a reply shows must be committed. A majority of the replica set must have confirmed the term in reply
  * to a message sent after the read started, or must have granted a lease that is still valid ({@link Leases}). One
  * small CONFIRM serves all reads of an event loop turn ({@link ConfirmRounds}), and most forwarded reads need none
- * ({@link ForwardedReads}).
+ * ({@link ImplicitConfirmation}).
  */
 public final class ReadConfirmation {
     private static final class Read {
@@ -88,7 +88,7 @@ public final class ReadConfirmation {
             Reply.error(ErrorCode.TERM_ENDED, "the term ended before the read was confirmed");
 
     private final ConfirmRounds rounds;
-    private final ForwardedReads forwarded;
+    private final ImplicitConfirmation implicit;
     private final OperationReplies replies;
     private final ReplyCache replyCache;
     private final NodeTiming timing;
@@ -110,7 +110,7 @@ public final class ReadConfirmation {
             ReplyCache replyCache,
             NodeConfig config,
             LongSupplier epoch) {
-        this.forwarded = new ForwardedReads(handshakes, epoch);
+        this.implicit = new ImplicitConfirmation(handshakes, epoch);
         this.replies = replies;
         this.replyCache = replyCache;
         this.timing = config.timing();
@@ -138,7 +138,11 @@ public final class ReadConfirmation {
         if (attempt != null) {
             replyCache.addUnlogged(attempt, operation.slot(), reply);
         }
-        if (sequence <= role.committed() && (!enforced || forwarded.isConfirmed(operation, role))) {
+        if (role.isCommitted(sequence) && (!enforced || implicit.isConfirmed(operation, role))) {
+            if (operation.isForwarded()) {
+                // Only the output to clients has a budget of its own.
+                replies.holdForTurn(reply);
+            }
             replies.complete(operation, reply);
         } else {
             Read read = new Read(operation, role, sequence, reply);
@@ -224,6 +228,7 @@ public final class ReadConfirmation {
 
     /** Replies to all confirmed reads, and sends one CONFIRM for this turn's reads unless leases cover them. */
     public void endTurn(long now) {
+        replies.endTurn();
         leases.endTurn(now);
         if (!currentReads.isEmpty()) {
             requestForCurrentReads(now);
@@ -324,7 +329,7 @@ public final class ReadConfirmation {
         if (restartIfTermEnded(read)) {
             return true;
         }
-        if (role.committed() < read.sequence || enforced && !isConfirmedNow(round, role)) {
+        if (!role.isCommitted(read.sequence) || enforced && !isConfirmedNow(round, role)) {
             return false;
         }
         replies.complete(read.operation, read.reply);

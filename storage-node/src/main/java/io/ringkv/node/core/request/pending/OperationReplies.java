@@ -91,6 +91,7 @@ public final class OperationReplies {
     private Consumer<BatchAction> batchListener = batch -> {};
     private long epoch;
     private long inFlight;
+    private long turnBytes;
 
     public OperationReplies(
             Network network,
@@ -206,6 +207,17 @@ public final class OperationReplies {
 
     public void release(Reply reply) {
         replyMemory.release(bytesOf(reply));
+    }
+
+    /** Reserves the memory of a reply that waits for nothing, but stays in the output until the turn ends. */
+    public void holdForTurn(Reply reply) {
+        turnBytes += bytesOf(reply);
+        hold(reply);
+    }
+
+    public void endTurn() {
+        replyMemory.release(turnBytes);
+        turnBytes = 0;
     }
 
     public long heldBytes() {

@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ringkv.model.memory.Purpose;
+import io.ringkv.node.core.Messages;
 import io.ringkv.node.core.ScriptedNode;
 import io.ringkv.node.core.ScriptedPrimary;
 import io.ringkv.node.core.request.codec.ParsedLines;
 import io.ringkv.node.core.request.codec.RequestFrame;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
+import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.RedisCommands;
 import io.ringkv.redis.request.Action;
@@ -83,6 +87,25 @@ class ForwardedReadTest {
                 .isTrue();
         assertThat(forward(new DataRequest(mget, route, Origin.DEFAULT), 5, null))
                 .isFalse();
+    }
+
+    @Test
+    void the_replies_of_one_turn_share_the_memory_budget() {
+        node.client(Messages.put("x".repeat(200_000)));
+        node.acknowledges("n2", 2);
+        node.exhaust(Purpose.REPLIES).release(300_000);
+        RequestFrame.Entry get = new RequestFrame.Entry(
+                ParsedLines.typed(Messages.get().build()),
+                new Forwarded(5, ScriptedNode.SECOND, 0, 0, null, true));
+        Request twoGets = new RequestFrame(1, List.of(get, get), 0).toRequest();
+        requests = 2;
+
+        node.turn(() -> node.core.request(node.now(), connection, requests, twoGets));
+        forwardGet(5, null);
+
+        assertThat(node.repliesForwardedTo("n2"))
+                .extracting(Reply::status)
+                .containsExactly(Status.VALUE, Status.ERR, Status.VALUE);
     }
 
     @Test

@@ -14,25 +14,27 @@ import java.util.function.LongSupplier;
 /**
  * Recognizes the reads that need no CONFIRM. A read is forwarded after it began, and its sender can state that no shard of its
  * node had promised a later epoch by then. If that node has one of at most three voters, it makes a majority together
- * with the primary (rule Q1).
+ * with the primary (rule Q1). Nor does a primary ask anybody if it is the only voter.
  */
-final class ForwardedReads {
+final class ImplicitConfirmation {
     private final Handshakes handshakes;
     private final LongSupplier epoch;
 
-    ForwardedReads(Handshakes handshakes, LongSupplier epoch) {
+    ImplicitConfirmation(Handshakes handshakes, LongSupplier epoch) {
         this.handshakes = handshakes;
         this.epoch = epoch;
     }
 
     boolean isConfirmed(Operation read, PrimaryRole role) {
-        return read.isConfirmedBySender()
-                && read.epoch() <= epoch.getAsLong()
+        boolean hasMajority = role.majority() == 1
+                || role.majority() == 2
+                        && read.isConfirmedBySender()
+                        && read.epoch() <= epoch.getAsLong()
+                        && isFromVoter(read, role.followers());
+        return hasMajority
                 && !role.hasEnded()
                 && role.inOwnReplicaSet()
-                && role.majority() <= 2
-                && !mayOvertake(read, role)
-                && isFromVoter(read, role.followers());
+                && !mayOvertake(read, role);
     }
 
     /** A failover could not retry an earlier request of a pipeline, once a later one has its reply. */
