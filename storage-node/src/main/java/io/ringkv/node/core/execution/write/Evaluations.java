@@ -48,6 +48,9 @@ public final class Evaluations {
 
     /** One that has ended in this turn. Building another would allocate more than a small read does. */
     private @Nullable Evaluation spare;
+    // The operations of one batch share a reading of the clock.
+    private long clockReadAt = Long.MIN_VALUE;
+    private long clockMs;
 
     Evaluations(
             WritePath writes,
@@ -73,7 +76,11 @@ public final class Evaluations {
 
     /** Returns the time at which an operation takes effect, in milliseconds since 1970 (rule G6). */
     long millis(long now) {
-        return clock.millis(now);
+        if (now != clockReadAt) {
+            clockReadAt = now;
+            clockMs = clock.millis(now);
+        }
+        return clockMs;
     }
 
     /** Whether the operation may use all slots of the consistency group. A blocked client's attempt is not ordered, because it may wait for its first slot. */
@@ -106,6 +113,7 @@ public final class Evaluations {
     /** Drops the rows and the arguments of the last evaluation. */
     public void endTurn() {
         spare = null;
+        clockReadAt = Long.MIN_VALUE;
     }
 
     OperationLimits newLimits() {

@@ -1,29 +1,27 @@
 package io.ringkv.node.core.execution.write;
 
+import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.WriteSize;
+import io.ringkv.node.core.replication.primary.PrimaryRole;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
-/** The buffers of an evaluation in all slots but its first. */
+/** The buffers of an evaluation in all slots but its first. The next evaluation reuses them, because a run needs one for nearly every key. */
 final class OtherBuffers {
-    private final List<SlotBuffer> all;
-    private final Map<Integer, SlotBuffer> bySlot;
+    private static final int BUCKETS_MIN = 64;
 
+    private final List<SlotBuffer> all = new ArrayList<>();
+    private final List<SlotBuffer> unused = new ArrayList<>();
     /** The buffers that have been used since the last call of {@link #size}. A script may use hundreds in all. */
-    private final List<SlotBuffer> touched;
+    private final List<SlotBuffer> touched = new ArrayList<>();
+    /** By the low bits of the slot, each with a chain of further buffers. A map would allocate an entry and an Integer for each. */
+    private @Nullable SlotBuffer[] buckets = {null};
 
     private WriteSize size = WriteSize.NONE;
-
-    OtherBuffers(int expected) {
-        all = new ArrayList<>(expected);
-        bySlot = new LinkedHashMap<>(2 * expected);
-        touched = new ArrayList<>(expected);
-    }
 
     List<SlotBuffer> all() {
         return all;
@@ -31,12 +29,32 @@ final class OtherBuffers {
 
     @Nullable
     SlotBuffer of(int slot) {
-        return bySlot.get(slot);
+        SlotBuffer buffer = buckets[slot & buckets.length - 1];
+        while (buffer != null && buffer.slot != slot) {
+            buffer = buffer.nextInBucket;
+        }
+        return buffer;
     }
 
-    void add(SlotBuffer buffer) {
-        bySlot.put(buffer.role.slotNumber(), buffer);
+    /** @param first the buffer of the evaluation's first slot */
+    SlotBuffer open(PrimaryRole role, OperationRows first) {
+        SlotLogPosition position = SlotLogPosition.of(role);
+        SlotBuffer buffer = unused.isEmpty()
+                ? new SlotBuffer(role, first.at(position))
+                : unused.remove(unused.size() - 1).reuse(role, position, first.nowMs());
+        if (2 * all.size() + 1 >= buckets.length) {
+            buckets = new SlotBuffer[Math.max(BUCKETS_MIN, 4 * buckets.length)];
+            all.forEach(this::addToBucket);
+        }
         all.add(buffer);
+        addToBucket(buffer);
+        return buffer;
+    }
+
+    private void addToBucket(SlotBuffer buffer) {
+        int bucket = buffer.slot & buckets.length - 1;
+        buffer.nextInBucket = buckets[bucket];
+        buckets[bucket] = buffer;
     }
 
     /** Announces that a buffer may change. */
@@ -48,7 +66,8 @@ final class OtherBuffers {
     }
 
     WriteSize size() {
-        for (SlotBuffer buffer : touched) {
+        for (int i = 0; i < touched.size(); i++) {
+            SlotBuffer buffer = touched.get(i);
             WriteSize current = buffer.rows.size();
             size = size.replace(buffer.counted, current);
             buffer.counted = current;
@@ -56,5 +75,17 @@ final class OtherBuffers {
         }
         touched.clear();
         return size;
+    }
+
+    void clear() {
+        for (int i = 0; i < all.size(); i++) {
+            SlotBuffer buffer = all.get(i);
+            buckets[buffer.slot & buckets.length - 1] = null;
+            buffer.rows.clear();
+            unused.add(buffer);
+        }
+        all.clear();
+        touched.clear();
+        size = WriteSize.NONE;
     }
 }

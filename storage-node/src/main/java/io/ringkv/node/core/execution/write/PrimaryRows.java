@@ -125,7 +125,7 @@ final class PrimaryRows extends LocalRows {
         Row row = Objects.requireNonNullElse(needsValue ? find(key) : findMetadata(key), ABSENT);
         boolean needsBuffer = mayChange && row.holdsKey()
                 || row.hasUnrecordedExpiryAt(nowMs)
-                || role.sequenceToAwait(row) > role.committed();
+                || !role.isCommitted(role.sequenceToAwait(row));
         return needsBuffer ? null : row;
     }
 

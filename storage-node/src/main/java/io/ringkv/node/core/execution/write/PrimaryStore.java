@@ -8,7 +8,6 @@ import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
-import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.WriteSize;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
@@ -40,7 +39,7 @@ final class PrimaryStore extends MultiSlotStore {
 
     // Most reads need no buffer, and most writes only one.
     private @Nullable SlotBuffer firstBuffer;
-    private @Nullable OtherBuffers others;
+    private final OtherBuffers others = new OtherBuffers();
 
     // The current operation
     private Key[] named = NO_KEYS;
@@ -69,7 +68,7 @@ final class PrimaryStore extends MultiSlotStore {
     void restart(Operation first, boolean inGroup) {
         firstOperation = first;
         spansGroup = inGroup;
-        others = null;
+        others.clear();
         lastKey = null;
         lastBuffer = null;
         firstBuffer = first.isWrite() ? openFirst() : null;
@@ -127,7 +126,7 @@ final class PrimaryStore extends MultiSlotStore {
 
     /** Returns the buffers of all slots but the first. */
     List<SlotBuffer> others() {
-        return others == null ? List.of() : others.all();
+        return others.all();
     }
 
     boolean hasBuffer(int slot) {
@@ -196,14 +195,14 @@ final class PrimaryStore extends MultiSlotStore {
     }
 
     private @Nullable SlotBuffer bufferOf(int slot) {
-        return slot == slot() ? firstBuffer : others == null ? null : others.of(slot);
+        return slot == slot() ? firstBuffer : others.of(slot);
     }
 
     private SlotBuffer bufferOf(byte[] name) {
         Key key = select(name);
         SlotBuffer buffer = lastBuffer == null ? open(key.slot()) : lastBuffer;
         lastBuffer = buffer;
-        if (others != null && buffer != firstBuffer) {
+        if (buffer != firstBuffer) {
             others.touch(buffer);
         }
         buffer.rows.expect(key);
@@ -218,10 +217,7 @@ final class PrimaryStore extends MultiSlotStore {
         if (role == null) {
             throw first().stopForOtherSlot();
         }
-        SlotBuffer buffer = new SlotBuffer(role, firstBuffer().rows.at(SlotLogPosition.of(role)));
-        others = others == null ? new OtherBuffers(named.length) : others;
-        others.add(buffer);
-        return buffer;
+        return others.open(role, firstBuffer().rows);
     }
 
     @Override
@@ -251,7 +247,7 @@ final class PrimaryStore extends MultiSlotStore {
     @Override
     public WriteSize size() {
         WriteSize ofFirst = firstBuffer == null ? WriteSize.NONE : firstBuffer.rows.size();
-        return others == null ? ofFirst : others.size().replace(WriteSize.NONE, ofFirst);
+        return others.all().isEmpty() ? ofFirst : others.size().replace(WriteSize.NONE, ofFirst);
     }
 
     @Override

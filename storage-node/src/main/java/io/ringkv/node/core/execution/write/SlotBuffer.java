@@ -2,6 +2,7 @@ package io.ringkv.node.core.execution.write;
 
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
+import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.WriteSize;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 
@@ -11,8 +12,12 @@ import java.util.List;
 
 /** What an operation has read and written in one slot. */
 final class SlotBuffer {
-    final PrimaryRole role;
     final OperationRows rows;
+    PrimaryRole role;
+    int slot;
+
+    @Nullable
+    SlotBuffer nextInBucket;
 
     /** Null until a command needs the slot's pages, which a flat string does not. */
     @Nullable
@@ -26,7 +31,19 @@ final class SlotBuffer {
 
     SlotBuffer(PrimaryRole role, OperationRows rows) {
         this.role = role;
+        this.slot = role.slotNumber();
         this.rows = rows;
+    }
+
+    /** Moves a buffer whose rows have been cleared to another slot and time. */
+    SlotBuffer reuse(PrimaryRole newRole, SlotLogPosition position, long nowMs) {
+        role = newRole;
+        slot = newRole.slotNumber();
+        rows.moveTo(position, nowMs);
+        pages = null;
+        counted = WriteSize.NONE;
+        isTouched = false;
+        return this;
     }
 
     static boolean isAnyWritten(List<SlotBuffer> slots) {
