@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Line;
+import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
 import java.nio.charset.StandardCharsets;
@@ -67,6 +68,10 @@ final class LineWriter {
 
     /** Quotes a word that could be read as a field, as a tag, or as the start of a text. */
     private static void word(ByteBuf out, String word) {
+        if (Reply.isWord(word)) {
+            WordWriter.ascii(out, word);
+            return;
+        }
         byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
         if (word.indexOf('=') < 0
                 && !word.equals(":")

@@ -29,9 +29,16 @@ public final class CommandCounts {
     }
 
     private final Map<String, Counters> byName = new HashMap<>();
+    // The commands of a pipeline often have the same name.
+    private String lastName = "";
+    private Counters last = new Counters();
 
     void record(String name, long tookNanos, boolean failed) {
-        Counters counters = byName.computeIfAbsent(name, any -> new Counters());
+        if (!name.equals(lastName)) {
+            lastName = name;
+            last = byName.computeIfAbsent(name, any -> new Counters());
+        }
+        Counters counters = last;
         counters.buckets[RequestCounts.bucketOf(tookNanos)]++;
         counters.nanos += tookNanos;
         counters.failed += failed ? 1 : 0;

@@ -28,6 +28,7 @@ public final class Args implements Invocation {
     private final List<byte[]> words;
     private final List<byte[]> keys;
     private final long size;
+    private final boolean writes;
 
     public Args(Command command, List<byte[]> words) {
 
@@ -39,6 +40,7 @@ public final class Args implements Invocation {
             sum += words.get(i).length;
         }
         this.size = sum;
+        this.writes = command.has(Flag.WRITE) || command.has(Flag.MAY_REPLICATE);
     }
 
     /** Returns the command of a {@code CALL} request that has been resolved. */
@@ -286,7 +288,7 @@ public final class Args implements Invocation {
 
     @Override
     public boolean writes() {
-        return command.has(Flag.WRITE) || command.has(Flag.MAY_REPLICATE);
+        return writes;
     }
 
     @Override

@@ -9,10 +9,8 @@ import io.ringkv.redis.wire.RespWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /** A command or subcommand of the table, built from its {@link Declaration}. Immutable. */
 public final class Command {
@@ -20,7 +18,9 @@ public final class Command {
     private final CommandGroup group;
     private final String name;
     private final String arguments;
-    private final Set<Flag> flags;
+    /** A bit for each {@link Flag}, which a request tests many times. */
+    private final long flags;
+
     private final List<KeySpec> keySpecs;
     private final AclCommand acl;
     private final String event;
@@ -33,10 +33,8 @@ public final class Command {
         this.group = group;
         this.name = (parent == null ? "" : parent.name + "|") + syntax[0].toLowerCase(Locale.ROOT);
         this.arguments = syntax.length == 1 ? "" : syntax[1];
-        this.flags = EnumSet.copyOf(declared.flags);
-        if (parent != null) {
-            flags.addAll(parent.flags);
-        }
+        this.flags = declared.flags.stream().mapToLong(Command::bitOf).sum()
+                | (parent == null ? 0 : parent.flags);
         this.keySpecs = List.copyOf(declared.keySpecs);
         this.acl = new AclCommand(name, categories(), has(Flag.UNRESTRICTED));
 
@@ -132,7 +130,11 @@ public final class Command {
     }
 
     public boolean has(Flag flag) {
-        return flags.contains(flag);
+        return (flags & bitOf(flag)) != 0;
+    }
+
+    private static long bitOf(Flag flag) {
+        return 1L << flag.ordinal();
     }
 
     public List<KeySpec> keySpecs() {

@@ -124,8 +124,11 @@ public final class ScriptExecutor {
     }
 
     private Args validate(@Nullable Command command, List<byte[]> words) throws RespException {
-        if (words.stream().anyMatch(word -> word.length > keys.valueBytesMax())) {
-            throw RespException.valueTooLong();
+        int bytesMax = keys.valueBytesMax();
+        for (int i = 0; i < words.size(); i++) {
+            if (words.get(i).length > bytesMax) {
+                throw RespException.valueTooLong();
+            }
         }
         if (command == null) {
             throw new RespException("ERR Unknown Redis command called from script");

@@ -10,7 +10,7 @@ import io.ringkv.node.store.log.segment.Records;
  * misses. In these short loops no read depends on the previous one, so many misses overlap.
  */
 final class Prefetch {
-    private static final int RECORDS = 32;
+    private static final int RECORDS = 64;
 
     private final SlotIndex index;
     private final SlotRows slotRows;
@@ -19,6 +19,8 @@ final class Prefetch {
     private final int[] keyLengths = new int[RECORDS];
     private final long[] hashes = new long[RECORDS];
     private final int[] pages = new int[RECORDS];
+    private final int[] entries = new int[RECORDS];
+    private final int[] slotsOfRows = new int[RECORDS];
 
     /** Keeps the JIT compiler from eliminating the reads. */
     @SuppressWarnings("UnusedVariable")
@@ -37,6 +39,7 @@ final class Prefetch {
      */
     int from(byte[] data, int first, int end, boolean withSlotRows) {
         int keys = 0;
+        int rows = 0;
         int record = first;
         for (int i = 0; i < RECORDS && record < end; i++) {
             if (Records.space(data, record) != SlotRows.SPACE) {
@@ -44,10 +47,15 @@ final class Prefetch {
                 keyLengths[keys] = key.length;
                 hashes[keys++] = key.hash;
             } else if (withSlotRows) {
-                sink += slotRows.prefetch(Records.slot(data, record));
+                slotsOfRows[rows++] = Records.slot(data, record);
             }
             record += Records.size(data, record);
         }
+        int read = 0;
+        for (int i = 0; i < rows; i++) {
+            read += slotRows.prefetch(slotsOfRows[i]);
+        }
+        sink += read;
         load(keys);
         return record;
     }
@@ -67,11 +75,16 @@ final class Prefetch {
         for (int i = 0; i < keys; i++) {
             pages[i] = index.pageNumber(slots[i], hashes[i]);
         }
+        int read = 0;
         for (int i = 0; i < keys; i++) {
-            sink += index.prefetchHeader(pages[i]);
+            read += index.prefetchHeader(pages[i]);
         }
         for (int i = 0; i < keys; i++) {
-            sink += index.prefetchEntry(pages[i], hashes[i], keyLengths[i]);
+            entries[i] = index.probableEntry(pages[i], hashes[i]);
         }
+        for (int i = 0; i < keys; i++) {
+            read += index.prefetchEntry(pages[i], entries[i], keyLengths[i]);
+        }
+        sink += read;
     }
 }

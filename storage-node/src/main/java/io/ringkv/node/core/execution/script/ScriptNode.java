@@ -88,7 +88,7 @@ final class ScriptNode implements ScriptExecutor.Node {
 
     /** Only an operation in one slot knows that in advance. */
     boolean isStoreFull() {
-        return store.allRows().iterator().next().isFull();
+        return store.firstRows().isFull();
     }
 
     @Override

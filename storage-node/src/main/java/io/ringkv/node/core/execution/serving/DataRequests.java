@@ -55,7 +55,7 @@ public final class DataRequests {
             LoadMeter load) {
 
         this.admission = admission;
-        this.arrivals = new PrefetchBatch(storage.roles(), storage.rows());
+        this.arrivals = new PrefetchBatch(storage.newPrefetch());
         this.held = held;
         this.forwarder = forwarder;
         this.ordered = ordered;

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
 import io.ringkv.node.core.request.retry.ReplyCache;
@@ -19,4 +20,8 @@ public record LocalSlots(
         StoreCapacity capacity,
         AccessTimes accessTimes,
         ReplyCache cache,
-        ReadRepairQueue readRepairQueue) {}
+        ReadRepairQueue readRepairQueue) {
+    KeyPrefetch newPrefetch() {
+        return new KeyPrefetch(roles, rows, accessTimes);
+    }
+}

@@ -71,7 +71,7 @@ final class MultiSlotReader {
 
         this.rows = storage.rows();
         this.valueBytesMax = valueBytesMax;
-        this.prefetch = new KeyPrefetch(storage.roles(), rows);
+        this.prefetch = storage.newPrefetch();
 
         this.executor = executor;
         this.confirmation = confirmation;

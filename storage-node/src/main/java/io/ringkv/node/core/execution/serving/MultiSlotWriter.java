@@ -61,7 +61,7 @@ final class MultiSlotWriter {
         this.confirmation = confirmation;
         this.replies = replies;
         this.load = load;
-        this.prefetch = new KeyPrefetch(storage.roles(), storage.rows());
+        this.prefetch = storage.newPrefetch();
     }
 
     /**

@@ -2,9 +2,7 @@ package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
-import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.Operation;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.redis.command.Declaration;
 import io.ringkv.redis.request.CommandAction;
 
@@ -34,8 +32,8 @@ final class PrefetchBatch {
     /** The limit for the slot of the last batch. It is higher if that has fitted into one time slice. */
     private int keysMaxOfLastSlot = KEYS_MAX;
 
-    PrefetchBatch(RoleTable roles, Rows rows) {
-        this.prefetch = new KeyPrefetch(roles, rows);
+    PrefetchBatch(KeyPrefetch prefetch) {
+        this.prefetch = prefetch;
     }
 
     /** Adds an operation. Returns whether the batch has space for another one. */

@@ -44,11 +44,9 @@ final class Redirects {
 
     /** Whether the client follows redirects, and the primary is another node with a port for Redis Cluster clients. */
     boolean canRedirect(Operation operation, Assignment assignment) {
-        Member primary = views.view().member(assignment.primary());
-        return operation.followsRedirection()
-                && primary != null
-                && primary.clusterPort() != 0
-                && !config.isOfThisNode(primary.id());
+        Member primary =
+                operation.followsRedirection() ? views.view().member(assignment.primary()) : null;
+        return primary != null && primary.clusterPort() != 0 && !config.isOfThisNode(primary.id());
     }
 
     void redirect(Operation operation, Assignment assignment) {

@@ -36,6 +36,7 @@ import io.ringkv.protocol.view.ConsistencyGroup;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -47,6 +48,7 @@ import java.util.Set;
  */
 public final class ReplicaStream implements StatsSource {
     private static final int SMALL_INTENT_BYTES = 4 << 10;
+    private static final int PREFETCHED_RECORDS = 32;
 
     private static final Reply TEXT_RECORDS_UNSUPPORTED = Reply.error(
             ErrorCode.UNSUPPORTED,
@@ -64,6 +66,7 @@ public final class ReplicaStream implements StatsSource {
     private final StoreCapacity capacity;
     private final Network network;
     private final Rules rules;
+    private final Key[] bases = new Key[PREFETCHED_RECORDS];
     private long applied;
     private long refused;
 
@@ -207,15 +210,24 @@ public final class ReplicaStream implements StatsSource {
 
     /** @param bytes the space that the operation needs */
     private record Resolved(
-            ReplicatedRecord[] records, long bytes, boolean hasDeltas, boolean spansSlots) {}
+            ReplicatedRecord[] records,
+            Key[] keys,
+            long bytes,
+            boolean hasDeltas,
+            boolean spansSlots) {}
 
     private @Nullable Resolved resolveAll(List<ReplicatedRecord> received) {
         ReplicatedRecord[] records = new ReplicatedRecord[received.size()];
+        Key[] keys = new Key[records.length];
+        Arrays.setAll(keys, i -> new Key(received.get(i).slot(), received.get(i).key()));
         long bytes = 0;
         boolean hasDeltas = false;
         boolean spansSlots = false;
         for (int i = 0; i < records.length; i++) {
-            ReplicatedRecord record = resolve(received.get(i));
+            if (i % PREFETCHED_RECORDS == 0) {
+                prefetchBases(received, keys, i);
+            }
+            ReplicatedRecord record = resolve(received.get(i), keys[i]);
             if (record == null) {
                 return null;
             }
@@ -228,12 +240,27 @@ public final class ReplicaStream implements StatsSource {
                         "the records of one operation are not consecutive");
             }
         }
-        return new Resolved(records, bytes, hasDeltas, spansSlots);
+        return new Resolved(records, keys, bytes, hasDeltas, spansSlots);
+    }
+
+    /** Prefetches the rows to which the next deltas apply. */
+    private void prefetchBases(List<ReplicatedRecord> records, Key[] keys, int from) {
+        int count = 0;
+        for (int i = from; i < Math.min(keys.length, from + PREFETCHED_RECORDS); i++) {
+            if (records.get(i).delta() != null) {
+                bases[count++] = keys[i];
+                prefetchSink += rows.prefetchDeltas(keys[i]);
+            }
+        }
+        rows.prefetch(bases, count);
+        for (int i = 0; i < count; i++) {
+            prefetchSink += rows.prefetchNewestDelta(bases[i]);
+        }
     }
 
     private void applyAll(Resolved operation, boolean advancesGroup) {
-        for (ReplicatedRecord record : operation.records) {
-            apply(slots.get(record.slot()), record);
+        for (int i = 0; i < operation.records.length; i++) {
+            apply(operation.records[i], operation.keys[i]);
         }
         if (advancesGroup) {
             group.state().advance(operation.records.length);
@@ -253,21 +280,22 @@ public final class ReplicaStream implements StatsSource {
     }
 
     /** Returns the record with its row; null if this replica lacks the row that its delta applies to. */
-    private @Nullable ReplicatedRecord resolve(ReplicatedRecord record) {
+    private @Nullable ReplicatedRecord resolve(ReplicatedRecord record, Key key) {
         if (record.delta() == null) {
             return record;
         }
-        Row base = rows.findBase(record.slot(), new Key(record.slot(), record.key()));
+        Row base = rows.findBase(record.slot(), key);
         return base != null && base.version().equals(record.previous())
                 ? record.resolve(base)
                 : null;
     }
 
-    private void apply(Slot slot, ReplicatedRecord record) {
+    private void apply(ReplicatedRecord record, Key key) {
+        Slot slot = slots.get(record.slot());
         boolean isStaged =
                 (slot.transferTerm() != 0 || slot.isInstalling()) && staged.add(slot, record);
         if (!isStaged && !slot.awaitsTransfer(record.key())) {
-            AppliedRecord.apply(rows, slot, new Key(record.slot(), record.key()), record, false);
+            AppliedRecord.apply(rows, slot, key, record, false);
             replyCache.addReplicated(record.slot(), record.replies());
         }
     }

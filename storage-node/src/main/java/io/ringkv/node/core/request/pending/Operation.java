@@ -6,6 +6,7 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.retry.Attempt;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Flag;
@@ -49,7 +50,7 @@ public record Operation(
         @Nullable Consumer<Reply> onReply) {
 
     /** The data of more keys would not stay in the CPU cache between its prefetch and its use. */
-    public static final int HASHED_KEYS_MAX = 128;
+    private static final int HASHED_KEYS_MAX = Rows.PREFETCHED_KEYS_MAX;
 
     /** Hashes the keys of a command or a run, for the prefetch and the execution. Of other requests, it takes the one that decides the slot. */
     public static Key[] keysOf(DataRequest request) {

@@ -95,6 +95,11 @@ public final class AccessTimes {
                 && assignment.primaryIncarnation() == config.incarnation();
     }
 
+    /** Loads the key's entry into the CPU cache. The result is meaningless. */
+    public int prefetch(Key key) {
+        return entries[bucket(key)];
+    }
+
     public void recordAccess(long now, Key key) {
         int time = (int) (now >> UNIT_SHIFT);
         int bucket = bucket(key);

@@ -58,12 +58,21 @@ final class DeltaIndex {
     }
 
     boolean has(long hash) {
+        return firstWith(hash) != NO_BUCKET;
+    }
+
+    /** Returns the newest entry of a chain whose key has this hash, or {@link DeltaBlocks#NONE}. */
+    long newestWith(long hash) {
+        return newest(firstWith(hash));
+    }
+
+    private int firstWith(long hash) {
         for (int way = 0; way < WAYS && table.length > 0; way++) {
             if (table[bucket(hash, way)] == hash) {
-                return true;
+                return bucket(hash, way);
             }
         }
-        return false;
+        return NO_BUCKET;
     }
 
     /** Returns {@link #NO_BUCKET} if all buckets that the key could take have chains. */

@@ -110,6 +110,11 @@ final class DeltaLog {
         return index.prefetch(key.hash());
     }
 
+    long prefetchNewest(Key key) {
+        long newest = index.newestWith(key.hash());
+        return newest == DeltaBlocks.NONE ? 0 : blocks.slot(newest);
+    }
+
     /** Returns whether the key was written recently too. For a cold row, a delta would only add a read. */
     boolean recordWrite(Key key, Row row) {
         if (bytesMax == 0 || row.length() < Math.min(ROW_BYTES_MIN, bytesMax / 32)) {

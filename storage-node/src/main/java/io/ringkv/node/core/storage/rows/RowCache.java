@@ -162,25 +162,41 @@ final class RowCache {
                 block, at + HEADER_BYTES + key.bytes().length, rowLength(block, at));
     }
 
-    long prefetchBucket(Key key) {
-        return index[bucket(key.hash(), 0)];
-    }
-
-    /** Loads the first cache lines of the key's probable row into the CPU cache. Returns false if it has none. */
-    boolean prefetchRow(Key key) {
-        for (int i = 0; i < PROBES; i++) {
-            long entry = index[bucket(key.hash(), i)];
-            if (entry != 0 && entry >>> 32 == key.hash() >>> 32) {
-                byte[] block = blocks[position(entry) / blockBytes];
-                int at = position(entry) % blockBytes;
-                int last = blockBytes - 1;
-                prefetchSink += block[at]
+    /**
+     * Loads the first cache lines of the keys' probable rows into the CPU cache. The CPU overlaps only the misses that are few instructions
+     * apart, so each step has a loop of its own.
+     *
+     * @param positions gets a negative number for each key that has no row here
+     */
+    void prefetch(Key[] keys, int count, int[] positions) {
+        long read = 0;
+        for (int i = 0; i < count; i++) {
+            read += index[bucket(keys[i].hash(), 0)];
+        }
+        for (int i = 0; i < count; i++) {
+            positions[i] = probablePosition(keys[i].hash());
+        }
+        int last = blockBytes - 1;
+        for (int i = 0; i < count; i++) {
+            if (positions[i] >= 0) {
+                byte[] block = blocks[positions[i] / blockBytes];
+                int at = positions[i] % blockBytes;
+                read += block[at]
                         + block[Math.min(at + CACHE_LINE_BYTES, last)]
                         + block[Math.min(at + 2 * CACHE_LINE_BYTES, last)];
-                return true;
             }
         }
-        return false;
+        prefetchSink += (int) read;
+    }
+
+    private int probablePosition(long hash) {
+        for (int i = 0; i < PROBES; i++) {
+            long entry = index[bucket(hash, i)];
+            if (entry != 0 && entry >>> 32 == hash >>> 32) {
+                return position(entry);
+            }
+        }
+        return -1;
     }
 
     /** Replaces the row of this key. A row longer than a block is not kept. */

@@ -52,6 +52,8 @@ public final class Rows {
     /** The key of a slot's metadata (its synced term, position and watermarks) in {@code RowSpace.SLOT}. */
     private static final byte[] METADATA_KEY = {'l'};
 
+    public static final int PREFETCHED_KEYS_MAX = 128;
+
     private static final int BATCH_BYTES_MAX = 2 << 20;
     private static final int HOT_BYTES_MAX = 32 << 20;
 
@@ -81,6 +83,10 @@ public final class Rows {
 
     /** Keys whose newest row is only in the batch. */
     private final Set<Key> onlyInBatch = new LinkedHashSet<>();
+
+    // Reused by each prefetch
+    private final int[] prefetched = new int[PREFETCHED_KEYS_MAX];
+    private final byte[][] uncached = new byte[PREFETCHED_KEYS_MAX][];
 
     private Consumer<StoreBatch> beforeWriting = batch -> {};
 
@@ -208,14 +214,20 @@ public final class Rows {
         return visible(slot, key, recent != null ? recent : stored(slot, key));
     }
 
-    /** Loads the key's bucket of the row cache into the CPU cache. The result is meaningless. */
-    public long prefetchBucket(Key key) {
-        return cache.prefetchBucket(key);
-    }
-
-    /** Loads the key's cached row into the CPU cache. Returns false if it has none. */
-    public boolean prefetchRow(Key key) {
-        return cache.prefetchRow(key);
+    /** Loads the rows of up to {@link #PREFETCHED_KEYS_MAX} keys into the CPU cache, or else the store's index entries. */
+    public void prefetch(Key[] keys, int count) {
+        cache.prefetch(keys, count, prefetched);
+        int missed = 0;
+        for (int i = 0; i < count; i++) {
+            if (prefetched[i] < 0) {
+                uncached[missed] = keys[i].bytes();
+                prefetched[missed++] = keys[i].slot();
+            }
+        }
+        if (missed > 1) {
+            store.prefetch(prefetched, uncached, missed);
+        }
+        Arrays.fill(uncached, 0, missed, null);
     }
 
     /** Loads what {@link #deltaTo} first needs for this key into the CPU cache. The result is meaningless. */
@@ -223,9 +235,9 @@ public final class Rows {
         return deltas.prefetch(key);
     }
 
-    /** See {@link KeyValueStore#prefetch}. */
-    public void prefetchStored(int[] slots, byte[][] keys, int count) {
-        store.prefetch(slots, keys, count);
+    /** Loads what {@link #change} needs next, after {@link #prefetchDeltas}. The result is meaningless. */
+    public long prefetchNewestDelta(Key key) {
+        return deltas.prefetchNewest(key);
     }
 
     private @Nullable Row stored(int slot, Key key) {

@@ -388,7 +388,7 @@ public final class Slot {
 
     /** Loads the fields that a write changes into the CPU cache. The result is meaningless. */
     public long prefetch() {
-        return number + newestChange + digest + counts.keys() + watermarks.floorMs();
+        return number + newestChange + digest + counts.prefetch() + watermarks.floorMs();
     }
 
     public SlotReport report() {

@@ -52,6 +52,11 @@ public final class SlotCounts {
         }
     }
 
+    /** Loads the first and the last field into the CPU cache. The result is meaningless. */
+    long prefetch() {
+        return keys + (totals == null ? 0 : 1);
+    }
+
     /** Returns the number of keys with a value. */
     public long keys() {
         return keys;

@@ -33,7 +33,7 @@ public final class HashPage {
 
     private static final int LENGTH_AT = 8;
     private static final int SPACE_AT = 10;
-    private static final int KEY_AT = 11;
+    static final int KEY_AT = 11;
     private static final int LISTED = 0x80;
     private static final int SPACE = 0x7f;
 
@@ -123,19 +123,17 @@ public final class HashPage {
         return -1;
     }
 
-    /** Loads the first entry whose tag fits the hash into the CPU cache. The result is meaningless. */
-    int prefetch(long hash, int keyLength) {
+    /** Returns the offset of the first entry whose tag fits the hash, or else that of the page. */
+    int probableEntry(long hash) {
         int count = count();
         for (int first = 0; first < count; first += Long.BYTES) {
             long equal = equalTags(first, hash);
             int i = first + (Long.numberOfTrailingZeros(equal) >>> 3);
             if (equal != 0 && i < count) {
-                int entry = entry(i);
-                int last = Math.min(entry + KEY_AT + keyLength, start + size()) - 1;
-                return bytes.get(entry) + bytes.get(last);
+                return entry(i);
             }
         }
-        return 0;
+        return start;
     }
 
     /** Compares eight tags at once (SWAR): an equal byte becomes zero, and a zero byte is found by its borrow. */

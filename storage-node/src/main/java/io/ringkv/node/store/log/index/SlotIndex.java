@@ -174,9 +174,19 @@ public final class SlotIndex {
         return slab.get(start) + slab.get(start + CACHE_LINE_BYTES);
     }
 
-    /** Loads the probable entry of a key into the CPU cache, once its page's header is there. */
-    public int prefetchEntry(int number, long hash, int keyLength) {
-        return number < 0 ? 0 : page.at(number).prefetch(hash, keyLength);
+    /** Returns the offset of a key's probable entry in the memory of its page. */
+    public int probableEntry(int number, long hash) {
+        return number < 0 ? 0 : page.at(number).probableEntry(hash);
+    }
+
+    /** Loads the {@link #probableEntry} into the CPU cache. The result is meaningless. */
+    public int prefetchEntry(int number, int entry, int keyLength) {
+        if (number < 0) {
+            return 0;
+        }
+        ByteBuffer slab = memory.slab(number);
+        return slab.get(entry)
+                + slab.get(Math.min(entry + HashPage.KEY_AT + keyLength, slab.limit()) - 1);
     }
 
     /** Sets the source of the pages that are loaded lazily. */
