@@ -7,6 +7,7 @@ import io.ringkv.simulation.client.RequestSender;
 import io.ringkv.simulation.client.SimMgetClient;
 import io.ringkv.simulation.client.SimStrictClient;
 import io.ringkv.simulation.client.SimTransactionClient;
+import io.ringkv.simulation.client.SimVerbClient;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.settings.SimSettings;
 import io.ringkv.simulation.world.SimHost;
@@ -31,6 +32,7 @@ final class TransactionClients {
     private final List<SimTransactionClient> clients = new ArrayList<>();
     private final List<SimStrictClient> strictClients = new ArrayList<>();
     private final SimMgetClient mgetClient;
+    private final SimVerbClient verbClient;
 
     TransactionClients(World world, SimSettings settings, SimNetwork network, SimCluster cluster) {
         this.world = world;
@@ -38,6 +40,12 @@ final class TransactionClients {
             cluster.keys(prefix).limit(KEYS_PER_TYPE).forEach(keys::add);
         }
         mgetClient = new SimMgetClient(
+                world,
+                network,
+                cluster.nodes(),
+                List.copyOf(keys.subList(0, KEYS_PER_TYPE)),
+                history);
+        verbClient = new SimVerbClient(
                 world,
                 network,
                 cluster.nodes(),
@@ -73,13 +81,15 @@ final class TransactionClients {
     private void sendPipelines(long end) {
         if (world.now() < end && !strictClients.isEmpty()) {
             strictClients.forEach(SimStrictClient::sendPipeline);
+            verbClient.sendPipeline();
             world.after(ROUND_NANOS, () -> sendPipelines(end));
         }
     }
 
     boolean idle() {
         return clients.stream().allMatch(SimTransactionClient::idle)
-                && strictClients.stream().allMatch(SimStrictClient::idle);
+                && strictClients.stream().allMatch(SimStrictClient::idle)
+                && verbClient.idle();
     }
 
     /** A backup must be a transaction that reads all strings. */

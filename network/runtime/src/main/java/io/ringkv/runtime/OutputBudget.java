@@ -166,9 +166,9 @@ final class OutputBudget {
             if (fits(reply.blockBytes())) {
                 return reply;
             }
-            List<Item> kept = new ArrayList<>(run.commands().size());
+            List<Item> kept = new ArrayList<>(run.parts().size());
             long keptBytes = 0;
-            for (int i = 0; i < run.commands().size(); i++) {
+            for (int i = 0; i < run.parts().size(); i++) {
                 Reply own = replyOrError(run.requestOf(i), run.replyTo(i, reply));
                 kept.add(new Item(own.line()));
                 keptBytes += own.blockBytes();

@@ -24,8 +24,10 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.InvalidRequestException;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.Session;
+import io.ringkv.redis.session.VerbRuns;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
 
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongPredicate;
 
 /**
@@ -41,20 +44,25 @@ import java.util.function.LongPredicate;
  * Redis commands in a {@link Session}, so that they behave as they do in RESP.
  */
 public final class TextCodec implements ClientCodec {
+    /** What an untagged request in flight was made for. */
+    private sealed interface Owner {}
+
+    /** @param run null for a single request */
+    private record Verbs(@Nullable RunAction run) implements Owner {}
+
     /**
      * A command in the session.
      *
      * @param options the {@code CALL} request without its command, or the verb {@code WATCH}
      * @param raw whether the client wants the reply in RESP
      */
-    private record SessionCommand(@Nullable String tag, Request options, boolean raw) {}
+    private record SessionCommand(@Nullable String tag, Request options, boolean raw)
+            implements Owner {}
 
     /** A request or placeholder that the session has made for a command. */
     private record Part(Inbound inbound, SessionCommand owner) {}
 
-    /** Marks a request that is not part of a Redis command. */
-    private static final SessionCommand PLAIN =
-            new SessionCommand(null, Request.of(Verb.PING), false);
+    private static final Verbs SINGLE = new Verbs(null);
 
     private final ClientState client;
     private final Login login;
@@ -65,11 +73,10 @@ public final class TextCodec implements ClientCodec {
     private final RequestParser parser;
     private final TextTransactionGuard transactions = new TextTransactionGuard();
 
-    /**
-     * For each untagged request in flight, the command that it belongs to. Their replies keep this order, whereas
-     * tagged ones may overtake.
-     */
-    private final Deque<SessionCommand> owners = new ArrayDeque<>();
+    private final VerbRuns runs;
+
+    /** The replies to untagged requests keep this order, whereas tagged ones may overtake. */
+    private final Deque<Owner> owners = new ArrayDeque<>();
 
     private final Deque<Part> unsent = new ArrayDeque<>(0);
 
@@ -101,28 +108,24 @@ public final class TextCodec implements ClientCodec {
         this.mayHold = mayHold;
         this.clock = clock;
         this.parser = new RequestParser(limits);
+        this.runs = new VerbRuns(client, this::read);
         this.decoder = new RequestDecoder(
                 limits, bytes -> mayHold.test(bytes + sessionBytes()), RedisCommands::has);
     }
 
     @Override
     public @Nullable Inbound next(ByteBuf in) {
-        if (isBetweenCommands()) {
-            Inbound found = delayed == null ? decoder.next(in) : delayed;
-            delayed = null;
-            if (found instanceof Request request) {
-                found = accept(request);
+        Inbound found = unsent.isEmpty() ? runs.next(in) : null;
+        if (found != null) {
+            if (isUntagged(found)) {
+                owners.add(
+                        found instanceof DataRequest onKeys
+                                        && onKeys.action() instanceof RunAction run
+                                ? new Verbs(run)
+                                : SINGLE);
             }
-            if (found instanceof Refusal && session != null) {
-                session.transaction().markFailed();
-            }
-            if (found != null) {
-                if (isUntagged(found)) {
-                    owners.add(PLAIN);
-                }
-                isPartOfCommand = false;
-                return found;
-            }
+            isPartOfCommand = false;
+            return found;
         }
         Part part = unsent.poll();
         isInReply &= !unsent.isEmpty();
@@ -133,6 +136,19 @@ public final class TextCodec implements ClientCodec {
         owners.add(part.owner);
         isPartOfCommand = true;
         return inheritOptions(part.owner.options, part.inbound);
+    }
+
+    /** Returns null if more bytes are needed, or if the request is delayed or was passed to the session. */
+    private @Nullable Inbound read(ByteBuf in) {
+        Inbound found = delayed == null ? decoder.next(in) : delayed;
+        delayed = null;
+        if (found instanceof Request request) {
+            found = accept(request);
+        }
+        if (found instanceof Refusal && session != null) {
+            session.transaction().markFailed();
+        }
+        return found;
     }
 
     private static Inbound inheritOptions(Request line, Inbound part) {
@@ -289,14 +305,20 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public void write(Reply reply, ByteBuf out) {
-        SessionCommand owner = reply.tag() == null ? owners.poll() : null;
-        if (owner == null || owner.options.verb() == PLAIN.options.verb() || session == null) {
+        Owner owner = reply.tag() == null ? owners.poll() : null;
+        if (owner instanceof SessionCommand command) {
+            write(Objects.requireNonNull(session), command, reply, out);
+        } else if (owner instanceof Verbs verbs && verbs.run != null) {
+            runs.write(verbs.run, reply, out);
+        } else {
             client.recordAcks(reply);
             ReplyEncoder.encode(reply, out);
-            return;
         }
-        byte[] resp = completedReply(session, reply, out.alloc());
-        isInReply |= takeParts(session, owner);
+    }
+
+    private void write(Session from, SessionCommand owner, Reply reply, ByteBuf out) {
+        byte[] resp = completedReply(from, reply, out.alloc());
+        isInReply |= takeParts(from, owner);
         if (resp != null) {
             boolean isVerbReply = owner.options.verb() == Verb.WATCH
                     && (reply.isError() || RespValue.errorIn(resp) == null);
@@ -348,7 +370,7 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public boolean isBetweenCommands() {
-        return unsent.isEmpty();
+        return unsent.isEmpty() && !runs.holdsRequest();
     }
 
     @Override
@@ -367,7 +389,10 @@ public final class TextCodec implements ClientCodec {
 
     @Override
     public long heldBytes() {
-        return decoder.heldBytes() + sessionBytes() + (delayed == null ? 0 : delayed.valueBytes());
+        return decoder.heldBytes()
+                + sessionBytes()
+                + runs.heldBytes()
+                + (delayed == null ? 0 : delayed.valueBytes());
     }
 
     @Override

@@ -130,8 +130,12 @@ class SequencerTest {
 
     @Test
     void a_run_stays_ordered_after_a_change_of_the_setting() throws RespException {
-        DataRequest run =
-                new RunAction(List.of(args("SET a 1"), args("GET b")), 0, false).toRequest();
+        DataRequest run = new RunAction(
+                        List.of(
+                                new CommandAction(args("SET a 1"), false),
+                                new CommandAction(args("GET b"), false)),
+                        0)
+                .toRequest();
         assertThat(tryAdmit(PUT, false, true)).isTrue();
         assertThat(tryAdmit(run, true, false)).isTrue();
         assertThat(tryAdmit(call("GET a"), true, false)).isFalse();

@@ -3,8 +3,11 @@ package io.ringkv.simulation.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.actor.ClientActor;
+import io.ringkv.protocol.codec.ProtocolException;
+import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.RespArray;
 import io.ringkv.redis.wire.RespCursor;
 import io.ringkv.redis.wire.RespValue;
@@ -12,13 +15,15 @@ import io.ringkv.simulation.world.SimHost;
 import io.ringkv.simulation.world.SimNetwork;
 import io.ringkv.simulation.world.World;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** One connection of a Redis client, on a host of its own. It passes on each reply and each message. */
+/** One connection of a Redis client, or of one that pipelines untagged lines of the text protocol, on a host of its own. It passes on each reply and each message. */
 public final class SimRedisConnection implements ClientActor {
     private final SimHost host;
     private final SimNetwork network;
@@ -30,6 +35,11 @@ public final class SimRedisConnection implements ClientActor {
     private boolean isSent;
     private boolean isCollecting;
     private Runnable onTick = () -> {};
+
+    /** Null in RESP. */
+    private @Nullable Consumer<Reply> onTextReply;
+
+    private ReplyDecoder decoder = new ReplyDecoder(Limits.DEFAULT);
 
     public SimRedisConnection(
             World world,
@@ -49,6 +59,18 @@ public final class SimRedisConnection implements ClientActor {
         host.boot(this);
     }
 
+    public static SimRedisConnection ofText(
+            World world,
+            SimNetwork network,
+            String name,
+            Consumer<Reply> onReply,
+            Runnable onClosed) {
+        SimRedisConnection text =
+                new SimRedisConnection(world, network, name, value -> {}, onClosed);
+        text.onTextReply = onReply;
+        return text;
+    }
+
     /** Lets the owner of the connection check its timeouts. */
     void onTick(Runnable action) {
         onTick = action;
@@ -60,7 +82,13 @@ public final class SimRedisConnection implements ClientActor {
     }
 
     public void open(SimHost node) {
-        connection = network.connectResp(host, node, this::receive);
+        Consumer<Reply> onReply = onTextReply;
+        decoder = new ReplyDecoder(Limits.DEFAULT);
+        connection = network.connectInOrder(
+                host,
+                node,
+                onReply != null,
+                onReply == null ? this::receive : bytes -> receiveText(bytes, onReply));
     }
 
     /** Opens the connection to a random node, unless it is open. */
@@ -72,9 +100,14 @@ public final class SimRedisConnection implements ClientActor {
 
     /** Sends a command whose words are separated by spaces, followed by words that may contain spaces. */
     public void send(String command, String... more) {
-        send(RespArray.encode(Stream.concat(Stream.of(command.split(" ")), Stream.of(more))
-                .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                .toList()));
+        List<String> words =
+                Stream.concat(Stream.of(command.split(" ")), Stream.of(more)).toList();
+        send(
+                onTextReply == null
+                        ? RespArray.encode(words.stream()
+                                .map(word -> word.getBytes(StandardCharsets.UTF_8))
+                                .toList())
+                        : (String.join(" ", words) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Puts the commands that the action sends into one packet, so that the node may form a run of them. */
@@ -135,6 +168,16 @@ public final class SimRedisConnection implements ClientActor {
             }
             bytes.skipBytes(cursor.position());
             onValue.accept(value);
+        }
+    }
+
+    private void receiveText(ByteBuf bytes, Consumer<Reply> onReply) {
+        try {
+            while (decoder.next(bytes) instanceof Reply reply) {
+                onReply.accept(reply);
+            }
+        } catch (ProtocolException e) {
+            throw new IllegalStateException("a node sent a malformed reply", e);
         }
     }
 

@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.ringkv.model.access.Login;
 import io.ringkv.model.actor.ClientInfo;
 import io.ringkv.model.actor.ReplyOrder;
+import io.ringkv.model.actor.WallClock;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.protocol.AnyRequest;
@@ -15,6 +16,7 @@ import io.ringkv.protocol.Refusal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.actor.Actor;
+import io.ringkv.protocol.codec.ClientCodec;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
@@ -23,6 +25,7 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.RequestParser;
 import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.Sequencer;
+import io.ringkv.redis.TextCodec;
 import io.ringkv.redis.request.InvalidRequestException;
 import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.session.ClientState;
@@ -37,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -66,13 +70,15 @@ final class ConnectionEnd {
 
     boolean repliedAfterCancel;
 
-    /** Receives the bytes that arrive at a Redis client's end; null for every other end. */
+    /** Receives the bytes that arrive at the end of a client that takes its replies in order; null for every other end. */
     @Nullable
-    Consumer<ByteBuf> redisClient;
+    Consumer<ByteBuf> receiver;
 
-    /** The codec at the server's end of a Redis client's connection; null for every other end. */
-    @Nullable
-    RespCodec resp;
+    /** Whether that client speaks the text protocol, and not RESP. */
+    boolean usesText;
+
+    /** The codec at the server's end of such a client's connection; null for every other end. */
+    private @Nullable ClientCodec codec;
 
     private final Deque<Message> mailbox = new ArrayDeque<>(0);
     private final Sequencer sequencer = new Sequencer();
@@ -100,19 +106,21 @@ final class ConnectionEnd {
         this.accessControl = accessControl;
     }
 
-    /** Makes this the server's end of a Redis client's connection. */
-    void useResp(CommandMonitor monitor, Rules rules) {
+    /** Makes this the server's end of a client that takes its replies in order. */
+    void useCodec(CommandMonitor monitor, Rules rules) {
         client = new ClientState(id, other.owner.name(), "", false, monitor, true, () -> 0);
         if (rules.isEnabled(Rule.O1)) {
             client.join(server, () -> false);
         }
         client.useRuns(() -> RunAction.KEYS_MAX);
-        resp = new RespCodec(
-                client,
-                Login.ofServer(),
-                SimNetwork.LIMITS,
-                any -> true,
-                () -> world.now() / 1_000_000);
+        WallClock clock = () -> world.now() / 1_000_000;
+        codec = other.usesText
+                ? new TextCodec(client, Login.ofServer(), SimNetwork.LIMITS, any -> true, clock)
+                : new RespCodec(client, Login.ofServer(), SimNetwork.LIMITS, any -> true, clock);
+    }
+
+    boolean servesRedisClient() {
+        return codec instanceof RespCodec;
     }
 
     @Nullable
@@ -135,8 +143,8 @@ final class ConnectionEnd {
         }
         isDraining = true;
         return isSilent
-                || (resp != null
-                        && resp.acceptsMessages()
+                || (codec != null
+                        && codec.acceptsMessages()
                         && !isBlocked()
                         && !received.isReadable());
     }
@@ -147,9 +155,9 @@ final class ConnectionEnd {
     }
 
     private void sendMessages() {
-        while (resp != null && resp.acceptsMessages() && !mailbox.isEmpty()) {
+        while (codec != null && codec.acceptsMessages() && !mailbox.isEmpty()) {
             ByteBuf bytes = Unpooled.buffer();
-            resp.write(mailbox.remove(), bytes);
+            codec.write(mailbox.remove(), bytes);
             send(bytes);
         }
     }
@@ -208,16 +216,16 @@ final class ConnectionEnd {
     void answer(long sequence, Reply reply) {
         order.complete(sequence, reply, (which, ready) -> {
             ByteBuf bytes = Unpooled.buffer();
-            if (resp == null) {
+            if (codec == null) {
                 ReplyEncoder.encode(ready, bytes);
             } else {
                 isSilent |= isDraining && isBlocked() && ready.isError();
-                resp.write(ready, bytes);
+                codec.write(ready, bytes);
                 repliedAfterCancel = isWaitCancelled;
             }
             send(bytes);
         });
-        if (resp != null) {
+        if (codec != null) {
             sequencer.replied(sequence);
             sendMessages();
             // The reply may allow the codec to resume decoding, or to send the rest of a
@@ -234,15 +242,17 @@ final class ConnectionEnd {
         }
     }
 
-    private void decodeResp(RespCodec codec, Actor actor) {
+    private void decodeInOrder(ClientCodec from, Actor actor) {
         sequencer.startDeferred(owner.clock(), actor, id);
-        while (open && !mustPause(codec)) {
-            Inbound in = sequencer.hasWaitingRequest() ? sequencer.release() : codec.next(received);
+        while (open && !mustPause(from)) {
+            Inbound in = sequencer.hasWaitingRequest() ? sequencer.release() : from.next(received);
             if (in == null) {
                 return;
             }
             if (!(in instanceof AnyRequest request)) {
-                answer(order.register(null), Reply.ok());
+                answer(
+                        order.register(null),
+                        Objects.requireNonNullElse(((Refusal) in).reply(), Reply.ok()));
             } else if (sequencer.tryAdmit(
                     actor, request, order.pending() > 0, server.isStrict() && !isReadOnly())) {
                 sequencer.start(owner.clock(), actor, id, order.register(null), request, true);
@@ -250,10 +260,10 @@ final class ConnectionEnd {
         }
     }
 
-    private boolean mustPause(RespCodec codec) {
+    private boolean mustPause(ClientCodec from) {
         return sequencer.hasWaitingRequest()
                 ? order.pending() > 0
-                : codec.isPaused() || !mailbox.isEmpty() && codec.isBetweenCommands();
+                : from.isPaused() || !mailbox.isEmpty() && from.isBetweenCommands();
     }
 
     /** The clients of the text protocol accept replies out of order, so no request waits for another. */
@@ -270,10 +280,10 @@ final class ConnectionEnd {
     }
 
     private void decode(Actor actor) {
-        if (redisClient != null) {
-            redisClient.accept(received);
-        } else if (resp != null) {
-            decodeResp(resp, actor);
+        if (receiver != null) {
+            receiver.accept(received);
+        } else if (codec != null) {
+            decodeInOrder(codec, actor);
         } else if (initiator) {
             for (Incoming in = nextReply(); in != null && open; in = nextReply()) {
                 if (in instanceof Reply reply) {

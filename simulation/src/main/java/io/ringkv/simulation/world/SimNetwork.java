@@ -108,14 +108,17 @@ public final class SimNetwork {
         return new HostNetwork(host);
     }
 
-    /** Opens a RESP connection. The receiver consumes as many of the arriving bytes as it can parse. */
-    public long connectResp(SimHost from, SimHost to, Consumer<ByteBuf> receiver) {
+    /** Opens the connection of a client that takes its replies in order. The receiver consumes as many of the arriving bytes as it can parse. */
+    public long connectInOrder(
+            SimHost from, SimHost to, boolean usesText, Consumer<ByteBuf> receiver) {
         long connection = of(from).connect(to.name(), to.port());
-        Objects.requireNonNull(endpoints.get(connection)).redisClient = receiver;
+        ConnectionEnd end = Objects.requireNonNull(endpoints.get(connection));
+        end.receiver = receiver;
+        end.usesText = usesText;
         return connection;
     }
 
-    /** Sends bytes on a connection from {@link #connectResp}. */
+    /** Sends bytes on a connection from {@link #connectInOrder}. */
     public void send(long connection, ByteBuf bytes) {
         ConnectionEnd end = endpoints.get(connection);
         if (end != null && end.other != end) {
@@ -123,7 +126,7 @@ public final class SimNetwork {
         }
     }
 
-    /** Closes the output of a connection from {@link #connectResp}, which can still receive. */
+    /** Closes the output of a connection from {@link #connectInOrder}, which can still receive. */
     public void endOutput(long connection) {
         ConnectionEnd end = endpoints.get(connection);
         if (end != null && end.other != end) {
@@ -310,7 +313,8 @@ public final class SimNetwork {
             if (!local.open || host.generation() != generation) {
                 return;
             }
-            boolean isRefused = local.redisClient != null
+            boolean isRefused = local.receiver != null
+                    && !local.usesText
                     && drainingGenerations.getOrDefault(to.name(), -1L) == to.generation();
             if (!to.running() || isRefused) {
                 route(to, host, () -> breakEnd(local));
@@ -318,8 +322,8 @@ public final class SimNetwork {
             }
             ConnectionEnd remote = newEnd(to, false);
             remote.other = local;
-            if (local.redisClient != null) {
-                remote.useResp(monitorOf(remote.owner), settings.rules());
+            if (local.receiver != null) {
+                remote.useCodec(monitorOf(remote.owner), settings.rules());
             }
             local.other = remote;
             endpoints.put(remote.id, remote);
@@ -421,13 +425,13 @@ public final class SimNetwork {
         @Override
         public boolean isRedisClient(long connection) {
             ConnectionEnd end = endpoints.get(connection);
-            return end != null && end.resp != null;
+            return end != null && end.servesRedisClient();
         }
 
         @Override
         public List<Long> redisClients(boolean includeReadOnly) {
             return endpoints.values().stream()
-                    .filter(end -> end.owner == host && end.open && end.resp != null)
+                    .filter(end -> end.owner == host && end.open && end.servesRedisClient())
                     .filter(end -> includeReadOnly || !end.isReadOnly())
                     .map(end -> end.id)
                     .toList();

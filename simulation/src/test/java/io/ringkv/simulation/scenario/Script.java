@@ -21,6 +21,7 @@ import io.ringkv.protocol.view.View;
 import io.ringkv.simulation.check.Invariants;
 import io.ringkv.simulation.check.SafetyViolation;
 import io.ringkv.simulation.client.SimLiveCopy;
+import io.ringkv.simulation.client.SimRedisConnection;
 import io.ringkv.simulation.cluster.SimCluster;
 import io.ringkv.simulation.history.Linearizability;
 import io.ringkv.simulation.history.Operation;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -368,6 +370,14 @@ public final class Script {
 
     public RedisClient redis(SimHost node) {
         return new RedisClient(world, network, "script" + ++clients, node);
+    }
+
+    /** Opens a connection of the text protocol whose replies keep their order. */
+    public SimRedisConnection text(SimHost node, Consumer<Reply> onReply) {
+        SimRedisConnection connection =
+                SimRedisConnection.ofText(world, network, "script" + ++clients, onReply, () -> {});
+        connection.open(node);
+        return connection;
     }
 
     /** Sends a Redis command through one node, and waits for the reply. */

@@ -51,7 +51,7 @@ class SeedsTest {
     /**
      * Seeds cut the power only where every write is synced, and there X4 changes nothing. X1 and X2 need a lock that is
      * lost between two steps of one batch, and G3 needs three faults in one order, the last within a slot transfer. R2
-     * and R5 need two faults within one request, R6 and O5 a conflicting write during its retry, and O8 two lost runs that start in one slot. S1 and S7 to S9
+     * and R5 need two faults within one request, R6 and O5 a conflicting write during its retry, and O8 two lost runs of which the first is split. S1 and S7 to S9
      * need a failure just while the consistency group refuses a record, starts a term, closes or catches up. G8 and G9 need two requests on one
      * key in one batch. All are too rare.
      */

@@ -143,10 +143,8 @@ public final class NodeCore implements Actor, DiskEvents {
 
     @Override
     public void abandoned(long connection) {
-        parts.data.abandon(connection);
-        for (Service service : parts.services) {
-            service.abandoned(connection);
-        }
+        parts.data.abandon(
+                connection, id -> parts.services.forEach(service -> service.abandoned(id)));
     }
 
     @Override

@@ -40,9 +40,9 @@ public final class Pipeline {
         return sequence;
     }
 
-    /** Returns how many commands the next run may have. */
+    /** Returns how many commands the next run may have. A client that takes replies out of order wants none to wait for another. */
     public int runCommandsMax() {
-        return budget.runCommandsMax();
+        return order.allowsOutOfOrder() ? 1 : budget.runCommandsMax();
     }
 
     /** Returns the sequence number for the error reply to input that is not a valid request. */

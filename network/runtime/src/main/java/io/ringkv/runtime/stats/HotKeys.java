@@ -87,7 +87,7 @@ public final class HotKeys {
                 i < count;
                 i += sampleOneIn) {
             byte[] key = action instanceof RunAction run
-                    ? run.commands().get(i).keys().get(0)
+                    ? run.parts().get(i).key()
                     : isSplit ? action.keys().get(i) : action.key();
             count(now, request.database(), key);
         }

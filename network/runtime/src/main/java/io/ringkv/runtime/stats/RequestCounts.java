@@ -6,8 +6,8 @@ import io.ringkv.protocol.Invocation;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.Verb;
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.Command;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.wire.RespValue;
@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Counts the outcomes and latencies of data requests since the process started. Must be used only on the event loop
@@ -28,6 +29,9 @@ import java.util.stream.LongStream;
 public final class RequestCounts {
     private static final long[] BUCKET_BOUNDS_MICROS =
             LoopStats.BOUNDS_MICROS.stream().mapToLong(Long::longValue).toArray();
+
+    private static final List<String> VERB_NAMES =
+            Stream.of(Verb.values()).map(RequestCounts::lower).toList();
 
     private final @Nullable CommandCounters[] byVerb =
             new @Nullable CommandCounters[Verb.values().length];
@@ -80,20 +84,26 @@ public final class RequestCounts {
         }
     }
 
-    /** Consecutive commands with the same name and outcome share one lookup. */
+    /** Consecutive parts with the same name and outcome share one lookup. */
     private void recordRun(RunAction run, Reply reply, long tookNanos) {
-        List<Args> commands = run.commands();
-        boolean isOneOutput = reply.isOk() && reply.items().isEmpty();
-        for (int first = 0, end; first < commands.size(); first = end) {
-            Command command = commands.get(first).command();
+        List<Action> parts = run.parts();
+        boolean haveOneOutcome = reply.block() != null && reply.field(RunAction.STATUSES) == null;
+        for (int first = 0, end; first < parts.size(); first = end) {
+            String name = nameOf(parts.get(first));
             end = first + 1;
-            while (isOneOutput
-                    && end < commands.size()
-                    && commands.get(end).command().equals(command)) {
+            while (haveOneOutcome
+                    && end < parts.size()
+                    && nameOf(parts.get(end)).equals(name)) {
                 end++;
             }
-            record(named(command.name()), run.replyTo(first, reply), true, tookNanos, end - first);
+            record(named(name), run.replyTo(first, reply), !run.hasVerbs(), tookNanos, end - first);
         }
+    }
+
+    private static String nameOf(Action part) {
+        return part instanceof CommandAction command
+                ? command.args().name()
+                : VERB_NAMES.get(part.verb().ordinal());
     }
 
     private static void record(

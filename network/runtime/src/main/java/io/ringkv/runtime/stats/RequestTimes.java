@@ -6,6 +6,7 @@ import io.ringkv.protocol.KeyRequest;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.wire.RespValue;
 
 import org.jspecify.annotations.Nullable;
@@ -117,7 +118,7 @@ public final class RequestTimes {
             if (!fromServer) {
                 counts.record(request, reply, took);
                 if (isOwn) {
-                    countAsCommand(request, reply, took);
+                    countAsCommands(request, reply, took);
                 }
                 if (request instanceof DataRequest onKeys) {
                     activity.hotKeys().sample(now, onKeys);
@@ -127,7 +128,22 @@ public final class RequestTimes {
             }
         }
         if (isOwn && log.isSlow(took)) {
-            log(request, took, SlowRequest.statusOf(reply), false);
+            logEach(request, took, reply);
+        }
+    }
+
+    /** @param reply null if the client has left */
+    private void logEach(AnyRequest request, long took, @Nullable Reply reply) {
+        if (request instanceof DataRequest onKeys && onKeys.action() instanceof RunAction run) {
+            for (int i = 0; i < run.parts().size(); i++) {
+                logEach(run.requestOf(i), took, reply == null ? null : run.replyTo(i, reply));
+            }
+        } else {
+            log(
+                    request,
+                    took,
+                    reply == null ? SlowRequest.CLIENT_LEFT : SlowRequest.statusOf(reply),
+                    false);
         }
     }
 
@@ -150,7 +166,15 @@ public final class RequestTimes {
                 isInFrame));
     }
 
-    private void countAsCommand(AnyRequest request, Reply reply, long took) {
+    private void countAsCommands(AnyRequest request, Reply reply, long took) {
+        if (request instanceof DataRequest onKeys && onKeys.action() instanceof RunAction run) {
+            for (int i = 0; i < run.parts().size(); i++) {
+                boolean failed = reply.block() == null && run.replyTo(i, reply).isError();
+                commandCounts.record(
+                        VERB_NAMES.get(run.parts().get(i).verb().ordinal()), took, failed);
+            }
+            return;
+        }
         Invocation command = request.invocation();
         boolean hasRespReply = command != null || request.verb() == Verb.EVAL;
         commandCounts.record(
@@ -174,7 +198,7 @@ public final class RequestTimes {
                 requests[indexOf(sequence)] = null;
                 long took = now - started[indexOf(sequence)];
                 if (!commands.has(sequence) && log.isSlow(took)) {
-                    log(pending, took, SlowRequest.CLIENT_LEFT, false);
+                    logEach(pending, took, null);
                 }
             }
         }

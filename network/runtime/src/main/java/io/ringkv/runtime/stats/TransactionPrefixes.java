@@ -2,9 +2,9 @@ package io.ringkv.runtime.stats;
 
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
-import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.Action;
+import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
-import io.ringkv.redis.request.RunAction;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -29,11 +29,9 @@ public final class TransactionPrefixes {
         for (int i = ThreadLocalRandom.current().nextInt(SAMPLE_ONE_IN);
                 i < request.commandCount();
                 i += SAMPLE_ONE_IN) {
-            Args command = request.action() instanceof RunAction run
-                    ? run.commands().get(i)
-                    : request.invocation();
-            if (request.isOrdered() && command != null) {
-                if (!command.isInOneSlot(database)) {
+            Action action = request.isRun() ? request.action().parts().get(i) : request.action();
+            if (request.isOrdered() && action instanceof CommandAction command) {
+                if (!command.args().isInOneSlot(database)) {
                     count(now, database, command.keys());
                 }
             } else if (reply.field(Option.CROSS_SLOT.wireName()) != null) {

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.protocol.Limits;
+import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.codec.ReplyEncoder;
 import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespWriter;
@@ -63,13 +65,13 @@ public final class CommandExecutor {
         return chunks.isEmpty() ? takeBuffer() : join(takeChunks(), keys::requireMemory);
     }
 
-    /** Starts the output of commands that share a {@linkplain Keyspace#shared keyspace}. */
+    /** Starts the output of a run. */
     public void beginOutput(boolean resp3) {
         writer.to(buffer.clear(), resp3);
     }
 
     /**
-     * Executes a command, and appends its reply to the output. Returns false if it fails, or makes the output
+     * Executes a command in a {@linkplain Keyspace#shared shared keyspace}, and appends its reply to the output. Returns false if it fails, or makes the output
      * longer than the limit. The keyspace and the store must then be discarded.
      */
     public boolean tryAppend(Args args, Keyspace keys, int outputBytesMax) {
@@ -81,6 +83,15 @@ public final class CommandExecutor {
                 writer,
                 limits,
                 (long) outputBytesMax - writer.position());
+    }
+
+    /** Appends a reply of the text protocol to the output. Returns false if that would make it longer than the limit. */
+    public boolean tryAppend(Reply reply, int outputBytesMax) {
+        if (buffer.writerIndex() + reply.blockBytes() > outputBytesMax) {
+            return false;
+        }
+        ReplyEncoder.encode(reply, buffer);
+        return buffer.writerIndex() <= outputBytesMax;
     }
 
     public byte[] takeOutput() {

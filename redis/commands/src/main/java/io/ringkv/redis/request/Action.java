@@ -27,6 +27,11 @@ public sealed interface Action
     /** Returns the total size of the arguments. */
     long bytes();
 
+    /** Like {@link #bytes}, with a verb's key. Unlike a single key, those of many verbs can be most of a request. */
+    default long bytesAsPart() {
+        return bytes();
+    }
+
     /** Whether the action takes the write path. All scripts and batches do. */
     boolean writes();
 

@@ -59,10 +59,9 @@ public record BatchAction(List<Action> parts, Mode mode) implements Action {
         return sum(Action::wordCount);
     }
 
-    /** Unlike a single key, the keys of many verbs can be most of a request. */
     @Override
     public long bytes() {
-        return sum(part -> part.bytes() + (part instanceof VerbAction ? part.key().length : 0));
+        return sum(Action::bytesAsPart);
     }
 
     @Override

@@ -75,6 +75,10 @@ public record DataRequest(
         return action instanceof RunAction;
     }
 
+    public boolean isRunOfVerbs() {
+        return action instanceof RunAction run && run.hasVerbs();
+    }
+
     public boolean isFlush() {
         return action instanceof BatchAction batch && batch.isFlush();
     }
@@ -148,7 +152,7 @@ public record DataRequest(
 
     @Override
     public int commandCount() {
-        return action instanceof RunAction run ? run.commands().size() : 1;
+        return action instanceof RunAction run ? run.parts().size() : 1;
     }
 
     @Override

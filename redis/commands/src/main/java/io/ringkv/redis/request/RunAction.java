@@ -3,6 +3,9 @@ package io.ringkv.redis.request;
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
+import io.ringkv.protocol.Fields;
+import io.ringkv.protocol.Item;
+import io.ringkv.protocol.Line;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 import io.ringkv.redis.command.Args;
@@ -12,11 +15,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * At least two consecutive Redis commands of one connection, on keys of one database. They take effect in order. Only a primary of
+ * At least two consecutive Redis commands or verbs of one connection, on keys of one database. They take effect in order. Only a primary of
  * the whole database executes a run, wholly or not at all. Otherwise its client's node splits it.
  *
- * <p>If all commands have succeeded at once, the block of the reply is their output in RESP. If the run was split, the reply has an
- * item for each command. An error applies to all of them.
+ * <p>If all parts have succeeded at once, the block of the reply is their output in the client's protocol. If the run was split, the reply has an
+ * item for each part. An error applies to all of them.
  */
 public final class RunAction implements Action {
     /** The data of more keys would not stay in the CPU cache between its prefetch and its use. */
@@ -25,6 +28,9 @@ public final class RunAction implements Action {
     /** A run with a longer output is split. */
     public static final int REPLY_BYTES_MAX = 256 << 10;
 
+    /** This field has the first letter of each verb's status, for the metrics. It is absent unless a key was not found, or a condition has failed. */
+    public static final String STATUSES = "statuses";
+
     private static final Reply NOT_READ = Reply.error(
             ErrorCode.UNAVAILABLE, "the key's primary is changing; nothing was applied. Try again");
 
@@ -32,34 +38,32 @@ public final class RunAction implements Action {
             .mapToObj(database -> Route.in(database).withOrder(true))
             .toList();
 
-    private final List<Args> commands;
+    private final List<Action> parts;
     private final int database;
-    private final boolean resp3;
     private final List<byte[]> names;
-
     private final long wordCount;
     private final long bytes;
     private final int writeCount;
 
-    /** @param commands each has a key; the list must not change any more */
-    public RunAction(List<Args> commands, int database, boolean resp3) {
+    /** @param parts either commands with keys, or verbs of which no two write the same key. The list must not change any more */
+    public RunAction(List<Action> parts, int database) {
         this.database = database;
-        this.commands = commands;
-        this.resp3 = resp3;
-        names = new ArrayList<>(commands.size());
+        this.parts = parts;
+        names = new ArrayList<>(parts.size());
         long words = 0;
         long size = 0;
         int writes = 0;
-        for (int i = 0; i < commands.size(); i++) {
-            Args command = commands.get(i);
-            for (int key = 0; key < command.keys().size(); key++) {
-                names.add(command.keys().get(key));
+        for (int i = 0; i < parts.size(); i++) {
+            Action part = parts.get(i);
+            if (part.keyCount() == 1) {
+                names.add(part.key());
+            } else {
+                names.addAll(part.keys());
             }
-            words += command.count();
-            size += command.size();
-            writes += command.writes() ? 1 : 0;
+            words += part.wordCount();
+            size += part.bytesAsPart();
+            writes += part.writes() ? 1 : 0;
         }
-
         wordCount = words;
         bytes = size;
         writeCount = writes;
@@ -69,52 +73,83 @@ public final class RunAction implements Action {
         return new DataRequest(this, ROUTES.get(database), Origin.DEFAULT);
     }
 
-    /** Returns the request that sends one command alone. */
+    /** Returns the request that sends one part alone. */
     public DataRequest requestOf(int index) {
-        return requestOf(commands.get(index), database, resp3);
+        return requestOf(parts.get(index), database);
     }
 
-    /** Returns the ordered request for a command that has no other to form a run with. */
-    public static DataRequest requestOf(Args command, int database, boolean resp3) {
-        Action action = new CommandAction(command, resp3);
-        Route route = command.isInOneSlot(database) && !command.usesOtherSlots(database)
-                ? ROUTES.get(database)
-                : ROUTES.get(database).with(Route.Scope.CROSS_SLOT);
+    /** Returns the ordered request for a command or verb that has no other to form a run with. */
+    public static DataRequest requestOf(Action part, int database) {
+        Route route =
+                part instanceof CommandAction command && crossesSlots(command.args(), database)
+                        ? ROUTES.get(database).with(Route.Scope.CROSS_SLOT)
+                        : ROUTES.get(database);
         return new DataRequest(
-                action,
-                action.copiesValues() ? route.with(Timeout.defaultFor(action)) : route,
+                part,
+                part.copiesValues() ? route.with(Timeout.defaultFor(part)) : route,
                 Origin.DEFAULT);
     }
 
-    /** Returns the reply to one command of a run that was split. */
+    private static boolean crossesSlots(Args command, int database) {
+        return !command.isInOneSlot(database) || command.usesOtherSlots(database);
+    }
+
+    /** Returns the reply to a run that was split. */
+    public static Reply replyOfParts(List<Reply> replies) {
+        return Reply.ok()
+                .withItems(replies.stream().map(reply -> new Item(reply.line())).toList());
+    }
+
+    /** Returns the reply to one part of a run that was split. */
     public static Reply replyIn(Reply split, int index) {
         return new Reply(null, List.of(), split.items().get(index).line());
     }
 
-    /** Returns the part of the run's reply that concerns one command. An output of all commands is returned whole. */
+    /** Returns the reply to one part. Of a run that has succeeded as a whole, it has only the status. */
     public Reply replyTo(int index, Reply reply) {
         if (!reply.items().isEmpty()) {
             return replyIn(reply, index);
         }
-        // A read never ends UNKNOWN (rule Q2).
-        return reply.errorClass() == ErrorClass.UNKNOWN && !commands.get(index).writes()
-                ? NOT_READ
-                : reply;
+        if (reply.isError()) {
+            return errorOf(parts.get(index), reply);
+        }
+        String statuses = reply.field(STATUSES);
+        return switch (statuses == null ? 'O' : statuses.charAt(index)) {
+            case 'N' -> Reply.notFound();
+            case 'C' -> Reply.conflict();
+            default -> Reply.ok();
+        };
     }
 
-    public List<Args> commands() {
-        return commands;
+    /** The version and the slot that an error may name are not those of each part. */
+    private static Reply errorOf(Action part, Reply error) {
+        if (error.errorClass() == ErrorClass.UNKNOWN && !part.writes()) {
+            // A read never ends UNKNOWN (rule Q2).
+            return NOT_READ;
+        }
+        if (part instanceof CommandAction) {
+            return error;
+        }
+        Fields fields = Fields.NONE;
+        for (int i = 0; i < error.fields().size(); i++) {
+            String name = error.fields().name(i);
+            fields = name.equals("v") || name.equals("slot")
+                    ? fields
+                    : fields.with(name, error.fields().value(i));
+        }
+        return new Reply(
+                null, List.of(), new Line(error.line().words(), fields, error.text(), null));
+    }
+
+    public boolean hasVerbs() {
+        return parts.get(0) instanceof VerbAction;
     }
 
     public int database() {
         return database;
     }
 
-    public boolean resp3() {
-        return resp3;
-    }
-
-    /** Returns the number of commands that may change data. */
+    /** Returns the number of parts that may change data. */
     public int writeCount() {
         return writeCount;
     }
@@ -156,8 +191,6 @@ public final class RunAction implements Action {
 
     @Override
     public List<Action> parts() {
-        return commands.stream()
-                .<Action>map(command -> new CommandAction(command, resp3))
-                .toList();
+        return parts;
     }
 }

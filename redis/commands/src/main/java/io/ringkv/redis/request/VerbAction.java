@@ -51,6 +51,11 @@ public record VerbAction(Verb verb, byte[] key, byte[] operand, VerbOptions opti
     }
 
     @Override
+    public long bytesAsPart() {
+        return bytes() + key.length;
+    }
+
+    @Override
     public boolean writes() {
         return verb.writes();
     }

@@ -174,13 +174,13 @@ public final class ClientState {
         outputBytes = output;
     }
 
-    /** Lets the session pass its commands on in runs, of as many as the connection has room for. */
+    /** Lets the connection pass its commands or verbs on in runs, of as many as the connection has room for. */
     public void useRuns(IntSupplier commandsMax) {
         runCommandsMax = commandsMax;
     }
 
     boolean sendsRuns() {
-        return runCommandsMax != null && !usesText;
+        return runCommandsMax != null;
     }
 
     int runCommandsMax() {

@@ -3,6 +3,7 @@ package io.ringkv.redis.session;
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.wire.RespWriter;
@@ -76,7 +77,7 @@ final class PendingReplies {
     }
 
     void add(RunAction run) {
-        Pending added = new Pending(ReplyHandlers.RAW, run.resp3(), false);
+        Pending added = new Pending(ReplyHandlers.RAW, client.resp3(), false);
         added.run = run;
         queue.add(added);
     }
@@ -89,10 +90,12 @@ final class PendingReplies {
 
     /** Replaces the oldest run with its commands. */
     void splitOldest(Function<DataRequest, ReplyHandler> handlers) {
-        RunAction run = Objects.requireNonNull(queue.remove().run);
-        for (int i = run.commands().size() - 1; i >= 0; i--) {
-            Pending alone = new Pending(handlers.apply(run.requestOf(i)), run.resp3(), false);
-            alone.command = run.commands().get(i);
+        Pending whole = queue.remove();
+        RunAction run = Objects.requireNonNull(whole.run);
+        for (int i = run.parts().size() - 1; i >= 0; i--) {
+            DataRequest request = run.requestOf(i);
+            Pending alone = new Pending(handlers.apply(request), whole.resp3, false);
+            alone.command = request.invocation();
             queue.addFirst(alone);
         }
     }
@@ -108,8 +111,8 @@ final class PendingReplies {
         if (ended.command != null) {
             client.ended(ended.command, ended.queued, ended.failed);
         }
-        for (int i = 0; ended.run != null && i < ended.run.commands().size(); i++) {
-            client.ended(ended.run.commands().get(i), List.of(), false);
+        for (int i = 0; ended.run != null && i < ended.run.parts().size(); i++) {
+            client.ended(((CommandAction) ended.run.parts().get(i)).args(), List.of(), false);
         }
     }
 

@@ -1,29 +1,30 @@
 package io.ringkv.redis.session;
 
-import io.ringkv.redis.command.Args;
-import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.request.Action;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.RunAction;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/** Collects the consecutive data commands of one connection in a {@link RunAction}. */
+/** Collects the consecutive commands or verbs of one connection in a {@link RunAction}. */
 final class Runs {
     private static final int BYTES_MAX = 64 << 10;
 
     /**
      * What has made the node split a run, such as an error, a slow command or spread slots, probably affects the next ones too. So this
-     * many commands are sent alone for each one in that run.
+     * many parts are sent alone for each one in that run.
      */
-    private static final int ALONE_PER_SPLIT_COMMAND = 16;
+    private static final int ALONE_PER_SPLIT_PART = 16;
 
     private final ClientState client;
-    private int commandsAlone;
+    private int partsAlone;
 
     // The open run
-    private List<Args> commands = new ArrayList<>(0);
-    private int commandsMax;
+    private List<Action> parts = new ArrayList<>(0);
+    private int database;
+    private int partsMax;
     private int keyCount;
     private long bytes;
 
@@ -31,46 +32,55 @@ final class Runs {
         this.client = client;
     }
 
-    /** Whether a small command on keys can be a part of a run. A run has no options, and one output for all its commands. */
-    boolean accepts(Args command) {
+    /** Whether the client's settings allow runs. A run has no options, and one output for all its parts. */
+    boolean areEnabled() {
         return client.sendsRuns()
                 && (client.isStrict() || client.database() != 0 && !client.readOnly())
                 && client.tracking() == null
                 && !client.noTouch()
-                && !client.isSilent()
-                && !command.blocks()
-                && !command.command().has(Flag.NO_RUN);
+                && !client.isSilent();
     }
 
     boolean isOpen() {
-        return !commands.isEmpty();
+        return !parts.isEmpty();
     }
 
-    /** Adds a command to the open run, or opens one. Returns whether there is room for another. */
-    boolean add(Args command) {
-        if (commands.isEmpty()) {
-            commandsAlone = Math.max(0, commandsAlone - 1);
-            commandsMax = commandsAlone > 0 ? 1 : client.runCommandsMax();
+    /** Whether a part of the open run may change this key, as its first one. */
+    boolean writes(byte[] key) {
+        for (int i = 0; i < parts.size(); i++) {
+            if (parts.get(i).writes() && Arrays.equals(parts.get(i).key(), key)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Adds a part to the open run, or opens one. Returns whether there is room for another. */
+    boolean add(Action part) {
+        if (parts.isEmpty()) {
+            partsAlone = Math.max(0, partsAlone - 1);
+            partsMax = partsAlone > 0 ? 1 : client.runCommandsMax();
+            database = client.database();
             keyCount = 0;
             bytes = 0;
         }
-        commands.add(command);
-        keyCount += command.keys().size();
-        bytes += command.size();
-        return commands.size() < commandsMax && keyCount < RunAction.KEYS_MAX && bytes < BYTES_MAX;
+        parts.add(part);
+        keyCount += part.keyCount();
+        bytes += part.bytesAsPart();
+        return parts.size() < partsMax && keyCount < RunAction.KEYS_MAX && bytes < BYTES_MAX;
     }
 
-    /** Returns the request for the open run, or for its only command. The client's settings must not have changed meanwhile. */
+    /** Returns the request for the open run, or for its only part. */
     DataRequest close() {
-        if (commands.size() == 1) {
-            return RunAction.requestOf(commands.remove(0), client.database(), client.resp3());
+        if (parts.size() == 1) {
+            return RunAction.requestOf(parts.remove(0), database);
         }
-        RunAction run = new RunAction(commands, client.database(), client.resp3());
-        commands = new ArrayList<>(commands.size());
+        RunAction run = new RunAction(parts, database);
+        parts = new ArrayList<>(parts.size());
         return run.toRequest();
     }
 
     void wasSplit(RunAction run) {
-        commandsAlone = ALONE_PER_SPLIT_COMMAND * run.commands().size();
+        partsAlone = ALONE_PER_SPLIT_PART * run.parts().size();
     }
 }

@@ -49,7 +49,7 @@ public final class Session {
             Reply.error(ErrorCode.TIMEOUT, "there was no memory for this reply behind a long one");
 
     /** Smaller commands are not counted, because the limits of a pipeline bound them. */
-    private static final int LARGE_BYTES = 16 << 10;
+    static final int LARGE_BYTES = 16 << 10;
 
     /** The memory of the request and the reply that one key may need. */
     private static final int REQUEST_BYTES = 192;
@@ -225,7 +225,7 @@ public final class Session {
                 reply(ReplyHandlers.local(out -> out.simple("QUEUED")), false);
                 return;
             }
-            if (mayJoinRun && handler instanceof Handler.Data && runs.accepts(args)) {
+            if (mayJoinRun && handler instanceof Handler.Data && fitsIntoRun(args)) {
                 addToRun(args);
                 return;
             }
@@ -255,6 +255,14 @@ public final class Session {
         }
     }
 
+    /** The text protocol translates the reply to each command. */
+    private boolean fitsIntoRun(Args command) {
+        return runs.areEnabled()
+                && !client.usesText()
+                && !command.blocks()
+                && !command.command().has(Flag.NO_RUN);
+    }
+
     private void addToRun(Args args) throws RespException {
         try {
             args.validateKeys(limits);
@@ -263,7 +271,7 @@ public final class Session {
             pending.expect(args, List.of());
             throw e;
         }
-        if (!runs.add(args)) {
+        if (!runs.add(new CommandAction(args, client.resp3()))) {
             closeRun();
         }
     }
@@ -508,7 +516,7 @@ public final class Session {
         runs.wasSplit(run);
         pending.splitOldest(alone -> DataCommands.handlerOf(alone, this));
         for (int i = (reply.items().isEmpty()
-                                ? run.commands().size()
+                                ? run.parts().size()
                                 : reply.items().size())
                         - 1;
                 i >= 0;

@@ -7,14 +7,19 @@ import io.ringkv.simulation.scenario.RedisClient;
 import io.ringkv.simulation.scenario.Script;
 import io.ringkv.simulation.world.SimHost;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The schedules of {@link RuleScheduleTest} for the replicas of the consistency group. Each sets one key and deletes another,
  * because a replica without space refuses only the first.
  */
 final class GroupSchedules {
+    private static final int RUN_INCREMENTS = 20;
     private static final long NEVER_NANOS = 60_000_000_000L;
     private static final String BEFORE = "[old, old]";
     private static final String BETWEEN = "[new, old]";
@@ -58,16 +63,37 @@ final class GroupSchedules {
         expect(BEFORE, BETWEEN, AFTER);
     }
 
-    /** One of the two nodes does not become the primary, and so has to wait for its lookups. */
+    /**
+     * One of the two nodes does not become the primary, and so has to wait for its lookups. An error then splits each client's first run, which
+     * gives the second one time to overtake it.
+     */
     void runsAreLostWithThePrimary() {
         others.forEach(node -> script.cutOneWay(node, primary));
-        List<RedisClient> clients = others.stream()
-                .map(node -> OrderSchedules.sendIncrements(
-                        script, node, "{" + written + "}" + node.name()))
-                .toList();
+        List<RedisClient> clients = new ArrayList<>();
+        for (SimHost node : others) {
+            String key = "{" + written + "}" + node.name();
+            RedisClient each = script.redis(node);
+            script.seconds(0.02);
+            each.pipeline(Stream.generate(() -> Stream.of("INCR " + key, "LLEN " + key))
+                    .limit(RUN_INCREMENTS)
+                    .flatMap(pair -> pair)
+                    .toList());
+            script.seconds(0.02);
+            clients.add(each.pipeline(Collections.nCopies(RUN_INCREMENTS, "INCR " + key)));
+        }
         script.seconds(0.02);
         killPrimary();
-        clients.forEach(each -> OrderSchedules.expectCounts(script, each));
+        List<String> expected = IntStream.rangeClosed(1, 2 * RUN_INCREMENTS)
+                .mapToObj(Integer::toString)
+                .toList();
+        for (RedisClient each : clients) {
+            List<String> counts = each.received().stream()
+                    .filter(reply -> !reply.startsWith("WRONGTYPE"))
+                    .toList();
+            if (!counts.equals(expected)) {
+                script.violated("a client has counted " + counts);
+            }
+        }
     }
 
     void onlyAPartialReplicaHasAWrite() {

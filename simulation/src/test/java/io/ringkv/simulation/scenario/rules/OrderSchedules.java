@@ -89,7 +89,7 @@ final class OrderSchedules {
         expectCounts(script, client);
     }
 
-    static RedisClient sendIncrements(Script script, SimHost node, String key) {
+    private static RedisClient sendIncrements(Script script, SimHost node, String key) {
         RedisClient client = script.redis(node);
         for (int i = 0; i < PIPELINES; i++) {
             script.seconds(0.02);
@@ -98,7 +98,7 @@ final class OrderSchedules {
         return client;
     }
 
-    static void expectCounts(Script script, RedisClient client) {
+    private static void expectCounts(Script script, RedisClient client) {
         MessagingSchedules.expect(
                 script,
                 client,

@@ -299,7 +299,10 @@ public final class OperationRows {
         Map<Key, Row> expired = Collections.emptyMap();
         for (Entry entry = first; entry != null; entry = entry.next) {
             Row before = entry.before;
-            if (before != null && !entry.isExpiryRecorded && before.hasUnrecordedExpiryAt(nowMs)) {
+            if (before != null
+                    && !entry.isExpiryRecorded
+                    && before.hasUnrecordedExpiryAt(nowMs)
+                    && position.rules().isEnabled(Rule.G6)) {
                 expired = expired.isEmpty() ? new LinkedHashMap<>() : expired;
                 expired.put(entry.key, before);
             }

@@ -14,6 +14,7 @@ import io.ringkv.redis.request.Level;
 import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Admits the data requests that arrive, prefetches them in batches, and passes each to its router: {@link OrderedRequests},
@@ -175,11 +176,14 @@ public final class DataRequests {
      * Drops this connection's requests that are waiting for their slot or for a retry. The client may retry them elsewhere, and they
      * must not be applied twice.
      */
-    public void abandon(long connection) {
-        ordered.abandon(connection);
-        splits.abandon(connection);
-        combined.handOverAll(connection);
-        forwarder.abandon(connection);
-        slots.abandon(connection);
+    public void abandon(long connection, LongConsumer abandonElsewhere) {
+        for (long id : ordered.idsOf(connection)) {
+            ordered.abandon(id);
+            splits.abandon(id);
+            combined.handOverAll(id);
+            forwarder.abandon(id);
+            slots.abandon(id);
+            abandonElsewhere.accept(id);
+        }
     }
 }

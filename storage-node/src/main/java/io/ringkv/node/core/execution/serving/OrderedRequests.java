@@ -14,7 +14,6 @@ import io.ringkv.node.core.request.pending.RetryState;
 import io.ringkv.protocol.ErrorClass;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
-import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.request.Route;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Makes the ordered requests of each client of this node take effect in their order, in any placement. A connection has
@@ -58,9 +58,16 @@ final class OrderedRequests {
     /** A request that has hardly waited is tried even if its client has set a shorter timeout. */
     private static final long SHORT_WAIT_NANOS = 100_000_000L;
 
+    /** Marks the id under which a connection's run is sent again. */
+    private static final long STAND_IN = 1L << 62;
+
     /** The requests of one connection that have no reply yet. */
     private final class Pipeline {
         final long connection;
+
+        /** Takes each reply with its sequence. */
+        ObjLongConsumer<Reply> output;
+
         final Deque<Operation> waiting = new ArrayDeque<>(1);
 
         /** The number of requests that wait or are in flight. */
@@ -85,9 +92,6 @@ final class OrderedRequests {
         boolean hasProgressed;
         boolean isAbandoned;
 
-        /** How many of the waiting requests must be sent as one batch. */
-        int batchSize;
-
         /** Set once a batch has timed out. */
         boolean lacksManager;
 
@@ -97,6 +101,7 @@ final class OrderedRequests {
         Pipeline(long now, long connection) {
             this.connection = connection;
             this.progressAt = now;
+            this.output = (reply, sequence) -> replies.send(connection, sequence, reply);
         }
 
         int inFlight() {
@@ -105,7 +110,7 @@ final class OrderedRequests {
 
         Operation track(Operation operation) {
             long sequence = operation.sequence();
-            return track(operation, reply -> replies.send(connection, sequence, reply));
+            return track(operation, reply -> output.accept(reply, sequence));
         }
 
         private Operation track(Operation operation, Consumer<Reply> receiver) {
@@ -120,13 +125,7 @@ final class OrderedRequests {
             PartReplies all = new PartReplies(
                     run.commandCount(),
                     replies,
-                    each -> replies.send(
-                            connection,
-                            run.sequence(),
-                            Reply.ok()
-                                    .withItems(each.stream()
-                                            .map(reply -> new Item(reply.line()))
-                                            .toList())));
+                    each -> output.accept(RunAction.replyOfParts(each), run.sequence()));
             List<Operation> parts = new ArrayList<>(run.commandCount());
             for (int i = 0; i < run.commandCount(); i++) {
                 Operation part = track(
@@ -327,7 +326,8 @@ final class OrderedRequests {
                 ready.add(pipeline);
                 return;
             }
-            PipelineBatch batch = takeBatch(pipeline);
+            PipelineBatch batch =
+                    mayBatch(pipeline) ? PipelineBatch.takeFrom(pipeline.waiting) : null;
             pipeline.sendsTo(batch == null ? destination : BATCH);
             if (batch == null) {
                 sendNow(now, pipeline, pipeline.waiting.remove());
@@ -345,15 +345,6 @@ final class OrderedRequests {
 
     private boolean areRunsEnabled() {
         return views.view().format() >= Formats.RUNS;
-    }
-
-    private @Nullable PipelineBatch takeBatch(Pipeline pipeline) {
-        int size = pipeline.batchSize;
-        pipeline.batchSize = 0;
-        if (size > 0) {
-            return PipelineBatch.take(size, pipeline.waiting);
-        }
-        return mayBatch(pipeline) ? PipelineBatch.takeFrom(pipeline.waiting) : null;
     }
 
     /** The replies of the text protocol have versions, which a transaction does not know. */
@@ -421,18 +412,34 @@ final class OrderedRequests {
     }
 
     /**
-     * The commands of a run that was not executed go to the manager. In the reply cache, their new numbers would tell the retries behind
-     * them that they have been overtaken.
+     * A run that was not executed starts again as the request of a stand-in for its connection. In the reply cache of the connection itself, its
+     * new number would tell the retries behind it that they have been overtaken.
      */
     private void lookedUp(Pipeline pipeline, Operation run, Reply reply) {
-        if (reply.isError(ErrorCode.CROSS_SLOT)) {
-            pipeline.requeueSplit(run);
-            pipeline.batchSize = run.commandCount();
-            pipeline.hasProgressed = true;
-            ready.add(pipeline);
-        } else {
-            Objects.requireNonNull(run.onReply()).accept(reply);
+        Consumer<Reply> onReply = Objects.requireNonNull(run.onReply());
+        if (!reply.isError(ErrorCode.CROSS_SLOT)) {
+            onReply.accept(reply);
+            return;
         }
+        Operation again = run.startedAgainBy(run.connection() | STAND_IN);
+        Pipeline standIn = new Pipeline(run.arrivedAt(), again.connection());
+        standIn.hasProgressed = true;
+        standIn.isAbandoned = pipeline.isAbandoned;
+        standIn.output = (result, sequence) -> {
+            pipeline.dropsRequests |= standIn.dropsRequests;
+            onReply.accept(result);
+        };
+        replies.count(again);
+        standIn.waiting.add(standIn.track(again));
+        pipelines.put(standIn.connection, standIn);
+        ready.add(standIn);
+    }
+
+    /** Returns the ids that the requests of a connection have. */
+    long[] idsOf(long connection) {
+        return pipelines.containsKey(connection | STAND_IN)
+                ? new long[] {connection, connection | STAND_IN}
+                : new long[] {connection};
     }
 
     private void sendToGroup(long now, Pipeline pipeline, Operation operation) {

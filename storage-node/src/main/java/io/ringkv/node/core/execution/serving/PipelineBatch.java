@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Consecutive requests of one connection that run in a single cross-slot transaction, because their slots are spread. */
 record PipelineBatch(List<Operation> operations) {
@@ -51,11 +50,8 @@ record PipelineBatch(List<Operation> operations) {
         if (slotChanges < SLOT_CHANGES_MIN) {
             return null;
         }
-        return take(taken.size(), waiting);
-    }
-
-    static PipelineBatch take(int count, Deque<Operation> waiting) {
-        return new PipelineBatch(Stream.generate(waiting::remove).limit(count).toList());
+        taken.forEach(each -> waiting.remove());
+        return new PipelineBatch(taken);
     }
 
     /** The transaction has no options for its parts, and knows nothing of their earlier attempts. */

@@ -24,7 +24,6 @@ import io.ringkv.redis.request.Action;
 import io.ringkv.redis.request.BatchAction;
 import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
-import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.request.ScriptAction;
 import io.ringkv.redis.request.VerbAction;
 import io.ringkv.redis.tree.DamagedCollectionException;
@@ -39,7 +38,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Evaluates Redis commands, runs, scripts, verbs and batches, each atomically and at one timestamp. An evaluation needs
+ * Evaluates Redis commands, scripts, verbs and batches, each atomically and at one timestamp. An evaluation needs
  * only the operation's own rows and engine, so it can also run outside the event loop.
  */
 public final class CommandEvaluator {
@@ -114,7 +113,7 @@ public final class CommandEvaluator {
         return evaluate(request, store, null, engine, budget);
     }
 
-    /** @param shared what a command or a run uses, if that has other commands before or after it */
+    /** @param shared what a command uses, if it has others before or after it */
     static Reply evaluate(
             DataRequest request,
             OperationStore store,
@@ -206,44 +205,19 @@ public final class CommandEvaluator {
     }
 
     private Reply run(Action action) {
-        if (action instanceof CommandAction command) {
-            Args args = begin(command.args());
-            return Reply.ok()
-                    .withBlock(
-                            shared == null
-                                    ? engine.executor().execute(args, store, command.resp3())
-                                    : engine.executor().execute(args, shared, command.resp3()));
-        }
-        if (action instanceof RunAction run) {
-            return run(run);
-        }
+
         if (action instanceof BatchAction batch) {
             return batch(batch);
         }
         store.beginCommand(action.keyCount(), action.writes());
+        if (action instanceof CommandAction command) {
+            Keyspace keys = shared == null ? new Keyspace(store) : shared;
+            return Reply.ok()
+                    .withBlock(engine.executor().execute(command.args(), keys, command.resp3()));
+        }
         return action instanceof ScriptAction script
                 ? engine.scripts().run(script, store, new SizeLimitedBudget(store, budget))
                 : VerbExecutor.execute((VerbAction) action, store);
-    }
-
-    private Args begin(Args command) {
-        store.beginCommand(command.keys().size(), command.writes());
-        return command;
-    }
-
-    /** A run is executed wholly or not at all. */
-    private Reply run(RunAction run) {
-        CommandExecutor executor = engine.executor();
-        executor.beginOutput(run.resp3());
-        for (int i = 0; i < run.commands().size(); i++) {
-            if (!executor.tryAppend(
-                    begin(run.commands().get(i)),
-                    Objects.requireNonNull(shared),
-                    Evaluation.SHARED_BYTES_MAX)) {
-                throw new StoppedException();
-            }
-        }
-        return Reply.ok().withBlock(executor.takeOutput());
     }
 
     /** A blocking read of several slots that finds nothing learns where to wait from, as from a wait queue. */

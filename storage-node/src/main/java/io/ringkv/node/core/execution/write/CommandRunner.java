@@ -53,7 +53,9 @@ public final class CommandRunner {
 
     public Outcome execute(long now, Operation operation, PrimaryRole role) {
         boolean isPlain = isPlain(now, operation, role);
-        if (isPlain && operation.isWrite() && shared.tryJoin(now, operation, role)) {
+        // Another write in the same buffer would take over the version that a verb has reported.
+        boolean mayShare = isPlain && !operation.request().isRunOfVerbs();
+        if (mayShare && operation.isWrite() && shared.tryJoin(now, operation, role)) {
             return Outcome.DONE;
         }
         if (operation.isWrite() || role.rules().isEnabled(Rule.G9)) {
@@ -77,7 +79,7 @@ public final class CommandRunner {
         if (needsRow) {
             evaluation.remember(operation.key(), row);
         }
-        if (isPlain) {
+        if (mayShare) {
             evaluation.share();
         } else if (admission.findsStoreFull(operation, role)) {
             evaluation.rows().markFull();
@@ -153,7 +155,7 @@ public final class CommandRunner {
         Reply reply = evaluation.tryEvaluate(operation);
         if (reply != null
                 && operation.isWrite()
-                && evaluation.isOpen()
+                && (evaluation.isOpen() || operation.request().isRun())
                 && shared.tryKeep(evaluation, operation, reply)) {
             return Outcome.DONE;
         }

@@ -11,7 +11,9 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.Keyspace;
+import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.RunAction;
+import io.ringkv.redis.tree.DamagedCollectionException;
 import io.ringkv.script.StoppedException;
 
 import org.jspecify.annotations.Nullable;
@@ -97,9 +99,8 @@ final class Evaluation {
         node.engine.libraryDraft().discard();
         Reply reply;
         try {
-            reply = CommandEvaluator.evaluate(
-                    operation.request(), store, shared, node.engine, budget);
-        } catch (StoppedException e) {
+            reply = evaluate(operation.request());
+        } catch (StoppedException | DamagedCollectionException e) {
             return null;
         }
         if (shared == null) {
@@ -114,6 +115,15 @@ final class Evaluation {
         boolean isFull =
                 budget.isHalfUsed() || bytes + store.size().bytesProduced() > SHARED_BYTES_MAX;
         return isFull && !tryClose() ? null : reply;
+    }
+
+    private Reply evaluate(DataRequest request) {
+        if (!(request.action() instanceof RunAction run)) {
+            return CommandEvaluator.evaluate(request, store, shared, node.engine, budget);
+        }
+        return shared == null
+                ? RunEvaluator.verbs(run, store, role().acksOfMajority(), node.engine.executor())
+                : RunEvaluator.commands(run, store, shared, node.engine.executor());
     }
 
     /** Returns a new evaluation of the operations that have been added. Its rows, time and seed are the same, so they succeed again. */

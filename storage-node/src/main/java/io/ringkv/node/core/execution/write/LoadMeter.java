@@ -47,9 +47,9 @@ public final class LoadMeter {
         }
         Key[] keys = operation.keys();
         int key = 0;
-        for (int i = 0; i < run.commands().size(); i++) {
+        for (int i = 0; i < run.parts().size(); i++) {
             long before = transactions;
-            int end = Math.min(keys.length, key + run.commands().get(i).keys().size());
+            int end = Math.min(keys.length, key + run.parts().get(i).keyCount());
             for (; key < end; key++) {
                 countOrdered(operation.connection(), keys[key].slot(), openSlot);
             }

@@ -79,12 +79,12 @@ final class QuorumTracker {
         return count;
     }
 
-    /** Returns the {@code acks} field of a reply for this sequence, such as {@code 2/3}. */
-    String acks(int row, long sequence) {
+    /** Returns the {@code acks} field of a reply, such as {@code 2/3}. */
+    String acks(int count) {
         return switch (voters) {
-            case 1 -> ACKS_OF_ONE[count(row, sequence)];
-            case 3 -> ACKS_OF_THREE[count(row, sequence)];
-            default -> count(row, sequence) + "/" + voters;
+            case 1 -> ACKS_OF_ONE[count];
+            case 3 -> ACKS_OF_THREE[count];
+            default -> count + "/" + voters;
         };
     }
 

@@ -86,6 +86,11 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
         return majority;
     }
 
+    /** Returns the {@code acks} field of a write that has just been committed. */
+    public String acksOfMajority() {
+        return tracker.acks(majority);
+    }
+
     public long lastSequence() {
         return lastSequence;
     }
@@ -203,7 +208,7 @@ public abstract sealed class WriteQuorum permits PrimaryRole {
     }
 
     private void succeed(PendingWrite write) {
-        String acks = tracker.acks(row, write.sequence());
+        String acks = tracker.acks(tracker.count(row, write.sequence()));
         if (Traces.isTraced(write.operation())) {
             replies.traces().acknowledged(write.operation(), holders(write.sequence()));
         }

@@ -46,7 +46,7 @@ import java.util.Objects;
  *   verb:    key | [operand] | [condition | ttl ms 8 | until ms 8 | offset 8 | increment | expiry conditions | since]
  *   command: words | [cursor]
  *   script:  report 1 | source | keys | arguments | function | [key] | [ACL rules] | pinned digest
- *   run:     database 1 | count 4 | the words of each command; it has the index after the verbs
+ *   run:     count 4 | parts; it has the index after the verbs, and its database takes the place of the flags
  *   batch:   count 4 | parts; its mode takes the place of the flags
  * </pre>
  */
@@ -108,19 +108,20 @@ final class ActionCodec {
         } else if (action instanceof ScriptAction script) {
             writeScript(script, out);
         } else if (action instanceof RunAction run) {
-            out.writeByte(flag(run.resp3(), RESP3))
-                    .writeByte(run.database())
-                    .writeInt(run.commands().size());
-            run.commands().forEach(command -> writeWords(command.words(), out));
+            writeParts(run.parts(), out.writeByte(run.database()));
         } else if (action instanceof BatchAction batch) {
-            out.writeByte(MODES.indexOf(batch.mode())).writeInt(batch.parts().size());
-            batch.parts().forEach(part -> write(part, out));
+            writeParts(batch.parts(), out.writeByte(MODES.indexOf(batch.mode())));
         }
+    }
+
+    private void writeParts(List<Action> parts, ByteBuf out) {
+        out.writeInt(parts.size());
+        parts.forEach(part -> write(part, out));
     }
 
     Action read(ByteBuf in, PermissionCache cache) {
         Action action = in.getByte(in.readerIndex()) == RUN
-                ? readRun(in.skipBytes(1))
+                ? readRun(in.skipBytes(1), cache)
                 : read(in, cache, false);
         if (action.keyCount() == 0) {
             throw new IllegalArgumentException("a forwarded request has no key");
@@ -137,7 +138,7 @@ final class ActionCodec {
         return switch (verb) {
             case CALL -> readCommand(flags, in);
             case EVAL -> readScript(flags, in, cache);
-            case BATCH -> readBatch(MODES.get(flags), in, cache);
+            case BATCH -> new BatchAction(readParts(in, cache), MODES.get(flags));
             default -> readVerb(verb, flags, in);
         };
     }
@@ -197,15 +198,15 @@ final class ActionCodec {
                 isSet(flags, HAS_CURSOR) ? readNullableText(in) : null);
     }
 
-    private static RunAction readRun(ByteBuf in) {
-        boolean resp3 = isSet(in.readByte(), RESP3);
+    private RunAction readRun(ByteBuf in, PermissionCache cache) {
         int database = Objects.checkIndex(in.readByte(), Slots.DATABASES);
-        int count = readCount(in);
-        List<Args> commands = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            commands.add(readArgs(in));
+        List<Action> parts = readParts(in, cache);
+        for (Action part : parts) {
+            if (part.hasScript() || part.getClass() != parts.get(0).getClass()) {
+                throw new IllegalArgumentException("a forwarded run has parts of the wrong kind");
+            }
         }
-        return new RunAction(commands, database, resp3);
+        return new RunAction(parts, database);
     }
 
     /** The client's node has checked the command against its limits. */
@@ -281,12 +282,12 @@ final class ActionCodec {
         return new ScriptAction(key, call, options, permissions, readNullableText(in));
     }
 
-    private BatchAction readBatch(BatchAction.Mode mode, ByteBuf in, PermissionCache cache) {
+    private List<Action> readParts(ByteBuf in, PermissionCache cache) {
         int count = readCount(in);
         List<Action> parts = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             parts.add(read(in, cache, true));
         }
-        return new BatchAction(parts, mode);
+        return parts;
     }
 }

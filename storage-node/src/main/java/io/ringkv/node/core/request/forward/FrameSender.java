@@ -11,7 +11,6 @@ import io.ringkv.protocol.Reply;
 import io.ringkv.redis.request.Action;
 import io.ringkv.redis.request.BatchAction;
 import io.ringkv.redis.request.DataRequest;
-import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.request.ScriptAction;
 
 import java.util.ArrayList;
@@ -120,9 +119,7 @@ public final class FrameSender implements Peers.Listener {
             bytes += size;
             weight += action instanceof ScriptAction || action instanceof BatchAction
                     ? LONG_REQUEST_WEIGHT
-                    : action instanceof RunAction run
-                            ? run.commands().size()
-                            : Math.max(1, header.terms().length);
+                    : Math.max(request.commandCount(), header.terms().length);
             if (bytes >= RequestFrame.FULL_BYTES || weight >= REQUESTS_MAX) {
                 flush();
             }

@@ -15,6 +15,7 @@ import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.Level;
 import io.ringkv.redis.request.Route;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.request.Timeout;
 import io.ringkv.redis.request.WaiterAttempt;
 
@@ -160,6 +161,13 @@ public record Operation(
                 null,
                 null,
                 null);
+    }
+
+    /** Returns this run as a new request of another connection. */
+    public Operation startedAgainBy(long other) {
+        DataRequest run = ((RunAction) action()).toRequest();
+        return new Operation(
+                other, sequence, run, keys, arrivedAt, deadline, null, null, null, null);
     }
 
     /** Postpones the deadline as far as the sender allows; not at all if the client has set a timeout. */
