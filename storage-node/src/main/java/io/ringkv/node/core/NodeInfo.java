@@ -9,6 +9,7 @@ import io.ringkv.node.core.cluster.coordinator.HeartbeatContent;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.GroupRole;
@@ -54,24 +55,20 @@ final class NodeInfo {
     /** @param statsSources add their counters to {@code STATS}, in this order */
     NodeInfo(
             NodeConfig config,
-            SlotTable slots,
-            SlotTotals totals,
+            LocalSlots storage,
             GroupReplica group,
-            RoleTable roles,
-            Rows rows,
-            StoreCapacity capacity,
             DurableView views,
             RequestPath requests,
             SuspectSlots suspectSlots,
             NodeDisk disk,
             List<StatsSource> statsSources) {
+        this.capacity = storage.capacity();
+        this.rows = storage.rows();
+        this.roles = storage.roles();
+        this.totals = storage.totals();
+        this.slots = storage.slots();
         this.config = config;
-        this.slots = slots;
-        this.totals = totals;
         this.group = group;
-        this.roles = roles;
-        this.rows = rows;
-        this.capacity = capacity;
         this.views = views;
         this.requests = requests;
         this.suspectSlots = suspectSlots;
@@ -132,7 +129,7 @@ final class NodeInfo {
         int number = request.slot();
         Slot slot = slots.get(number);
         PrimaryRole role = roles.of(number);
-        Row row = rows.find(number, new Key(number, request.key()));
+        Row row = rows.find(new Key(number, request.key()));
         Assignment assignment = views.view().assignment(number);
         String version = row == null
                 ? "none"

@@ -17,11 +17,11 @@ import io.ringkv.node.core.cluster.peer.ViewFetch;
 import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.maintenance.Maintenance;
 import io.ringkv.node.core.execution.maintenance.MaintenanceContext;
-import io.ringkv.node.core.execution.serving.ClusterLinks;
 import io.ringkv.node.core.execution.serving.DataRequests;
-import io.ringkv.node.core.execution.serving.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.execution.write.BusyScripts;
 import io.ringkv.node.core.execution.write.ScriptKill;
@@ -197,20 +197,19 @@ final class NodeParts {
                 new CoordinatorRedirect(config, () -> knownCoordinator()));
         ReplyCache replyCache = new ReplyCache(slots, config.rules(), memory);
         replyCacheSync = new ReplyCacheSync(roleTable, replyCache);
-        requests = new RequestPath(
-                config,
-                ports,
-                new LocalSlots(
-                        slots,
-                        roleTable,
-                        rows,
-                        totals,
-                        capacity,
-                        accessTimes,
-                        replyCache,
-                        readRepairQueue),
-                new ClusterLinks(views, clock, peers, handshakes, frameSender, broker),
-                replies);
+        LocalSlots storage = new LocalSlots(
+                slots,
+                roleTable,
+                rows,
+                totals,
+                capacity,
+                accessTimes,
+                replyCache,
+                readRepairQueue,
+                durableEffects);
+        ClusterLinks cluster =
+                new ClusterLinks(views, clock, peers, handshakes, frameSender, broker);
+        requests = new RequestPath(config, ports, storage, cluster, replies);
         data = requests.data;
         TransferWriter writer =
                 new TransferWriter(rows, config.rules(), config.bounds().transferChunkBytes());
@@ -323,64 +322,23 @@ final class NodeParts {
                 data::submitMaintenance);
         requests.slots.beforeRetry(maintenance::takeTurns);
         clients = new ClientServices(
-                config,
-                ports,
-                views,
-                peers,
-                handshakes,
-                roleTable,
-                requests,
-                replies,
-                clock,
-                broker,
-                maintenance.expiries());
-        scans = new Scans(
-                config,
-                ports,
-                views,
-                peers,
-                primaryRoles,
-                roleTable,
-                totals,
-                rows,
-                durableEffects,
-                requests,
-                clock);
+                config, ports, cluster, storage, requests, replies, maintenance.expiries());
+        scans = new Scans(config, ports, cluster, primaryRoles, storage, requests);
         searches = new Searches(
                 config,
                 ports,
-                views,
-                peers,
+                cluster,
                 roleTable,
-                clock,
                 requests,
                 scans.readBarrier(),
                 new StoredDocuments(rows, slots, ports.memory().budget()));
-        transactions = new Transactions(
-                config,
-                ports,
-                views,
-                peers,
-                frameSender,
-                handshakes,
-                roleTable,
-                rows,
-                durableEffects,
-                accessTimes,
-                requests,
-                scans,
-                replies,
-                clock);
+        transactions = new Transactions(config, ports, cluster, storage, requests, scans, replies);
         scriptKill = new ScriptKill(network, peers, requests.writes.background);
         busyScripts = new BusyScripts(network, peers, requests.writes.longOperations);
         info = new NodeInfo(
                 config,
-                slots,
-                totals,
+                storage,
                 groupReplica,
-                roleTable,
-                rows,
-                capacity,
                 views,
                 requests,
                 suspectSlots,
@@ -408,19 +366,16 @@ final class NodeParts {
         catalog = new CatalogSync(network, ports.disk(), coordinator, this::catalogChanged);
         requests.scripts.functions().use(catalog);
         gossip.spread(catalog);
-        CopySources copySources = new CopySources(
-                config, memory, views, primaryRoles, roleTable, rows, requests, clock);
+        CopySources copySources =
+                new CopySources(config, memory, cluster, primaryRoles, storage, requests);
         maintenance.keepTombstonesAbove(copySources::oldestSequenceIn);
         backups = new Backups(
                 config,
                 network,
-                views,
-                peers,
+                cluster,
                 primaryRoles,
-                roleTable,
-                rows,
+                storage,
                 requests,
-                clock,
                 ports.random(),
                 catalog::catalog,
                 copySources);
@@ -432,8 +387,7 @@ final class NodeParts {
                 clock,
                 ports.shared().backupDestinations(),
                 ports.shared().snapshotSaves());
-        subscriptions = new Subscriptions(
-                config, ports, views, peers, primaryRoles, roleTable, rows, requests);
+        subscriptions = new Subscriptions(config, ports, cluster, primaryRoles, storage, requests);
         // Searches follow the scans, whose read barrier they share.
         services = List.of(
                 clients,

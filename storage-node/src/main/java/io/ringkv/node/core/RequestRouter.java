@@ -43,6 +43,8 @@ final class RequestRouter {
             receiveForwarded(now, connection, sequence, request);
             return;
         }
+        Consumer<Reply> respond = reply -> parts.network.sendReply(connection, sequence, reply);
+
         parts.data.routeArrivals(now);
         switch (request.verb()) {
             case REPLICATE,
@@ -53,104 +55,86 @@ final class RequestRouter {
                     DIGEST,
                     FETCH_SLOT,
                     REPLY_CACHE -> parts.peerRequests.request(now, connection, sequence, request);
-            case SCRIPT -> {
-                if (ScriptKill.isKillRequest(request)) {
-                    // The script may precede this in the same pipeline.
-                    parts.frameSender.flush();
-                    parts.scriptKill.request(now, connection, sequence, request);
-                } else if (BusyScripts.isAnnouncement(request)
-                        && parts.handshakes.inboundPeer(connection) != null) {
-                    parts.busyScripts.receive(now, request);
-                    parts.network.sendReply(connection, sequence, Reply.ok());
-                } else if (ScriptTable.isReset(request)
-                        && parts.handshakes.inboundPeer(connection) == null) {
-                    parts.network.sendReply(
-                            connection, sequence, NodesOnly.refusal(request.verb()));
-                } else if (PeerScripts.isPinRequest(request)
-                        && parts.handshakes.inboundPeer(connection) != null) {
-                    parts.network.sendReply(
-                            connection,
-                            sequence,
-                            parts.requests.scripts.pinned().request(connection, request));
-                } else {
-                    parts.requests.scripts.request(
-                            request, reply -> parts.network.sendReply(connection, sequence, reply));
-                }
-            }
-            case LIBRARIES ->
-                parts.requests
-                        .scripts
-                        .functions()
-                        .request(
-                                request,
-                                reply -> parts.network.sendReply(connection, sequence, reply));
+            case SCRIPT -> script(now, connection, sequence, request, respond);
+            case LIBRARIES -> parts.requests.scripts.functions().request(request, respond);
             case SCAN, COUNT, DELETE_ALL, WAIT_SYNC ->
                 scan(now, connection, sequence, ScanRequest.of(request));
-            case CALL -> call(now, connection, sequence, request);
+            case CALL -> {
+                if (Searches.serves(request)) {
+                    parts.searches.call(now, connection, request, parts.catalog, respond);
+                } else {
+                    parts.clients.call(connection, sequence, request);
+                }
+            }
             case TRANSACTION -> parts.transactions.request(now, connection, sequence, request);
-            case SEARCH -> searchPart(now, connection, sequence, request);
-            case BACKUP -> backup(now, connection, sequence, request);
+            case SEARCH -> {
+                if (isNode(connection)) {
+                    parts.searches.fromNode(now, request, respond);
+                } else {
+                    respond.accept(NodesOnly.refusal(request.verb()));
+                }
+            }
+            case BACKUP -> {
+                if (BackupSchedule.isControlledBy(request)) {
+                    parts.backupSchedule.request(now, request, respond);
+                } else if (LiveCopies.serves(request)) {
+                    parts.liveCopies.request(now, connection, isNode(connection), request, respond);
+                } else {
+                    parts.backups.request(now, connection, sequence, request);
+                }
+            }
             case FOLLOW -> parts.subscriptions.request(now, connection, sequence, request);
             case HELLO -> {
                 parts.handshakes.hello(now, connection, sequence, Hello.of(request));
-                if (parts.handshakes.inboundPeer(connection) != null) {
+                if (isNode(connection)) {
                     parts.clients.inboundPeersChanged();
                 }
             }
             case PROBE ->
                 parts.probes.request(now, connection, sequence, isServer(connection), request);
-            case GOSSIP ->
-                parts.network.sendReply(
-                        connection,
-                        sequence,
-                        parts.gossip.handle(
-                                now, parts.handshakes.inboundPeer(connection) != null, request));
+            case GOSSIP -> respond.accept(parts.gossip.handle(now, isNode(connection), request));
             case SET_USER, DELETE_USER -> parts.catalog.change(now, connection, sequence, request);
-            case SET_CONFIG -> setConfig(now, connection, sequence, request);
+            case SET_CONFIG -> {
+                Reply refusal = Settings.concernsBackups(request)
+                        ? parts.backupSchedule.refusal(request)
+                        : null;
+                if (refusal == null) {
+                    parts.catalog.change(now, connection, sequence, request);
+                } else {
+                    respond.accept(refusal);
+                }
+            }
             case MESSAGES, CANCEL_WAIT, TRACK, CLIENTS ->
                 parts.clients.request(connection, sequence, request);
             case GET_USERS ->
-                parts.network.sendReply(
-                        connection,
-                        sequence,
+                respond.accept(
                         UserReplies.fullTable(parts.catalog.catalog(), isServer(connection)));
-            case REPAIR ->
-                parts.network.sendReply(connection, sequence, parts.repair.handle(now, request));
+            case REPAIR -> respond.accept(parts.repair.handle(now, request));
             case GET_VIEW ->
-                parts.network.sendReply(
-                        connection,
-                        sequence,
-                        ViewReplies.view(
-                                        viewFor(connection),
-                                        request.longOption(Option.IF_NEWER, -1))
-                                .with("node", parts.config.node())
-                                .with("cluster-port", parts.config.clusterPort()));
-            default -> parts.network.sendReply(connection, sequence, simpleReply(now, request));
+                respond.accept(ViewReplies.view(
+                                viewFor(connection), request.longOption(Option.IF_NEWER, -1))
+                        .with("node", parts.config.node())
+                        .with("cluster-port", parts.config.clusterPort()));
+            default -> respond.accept(simpleReply(now, request));
         }
     }
 
-    private void backup(long now, long connection, long sequence, Request request) {
-        Consumer<Reply> respond = reply -> parts.network.sendReply(connection, sequence, reply);
-        if (BackupSchedule.isControlledBy(request)) {
-            parts.backupSchedule.request(now, request, respond);
-        } else if (LiveCopies.serves(request)) {
-            parts.liveCopies.request(
-                    now,
-                    connection,
-                    parts.handshakes.inboundPeer(connection) != null,
-                    request,
-                    respond);
-        } else {
-            parts.backups.request(now, connection, sequence, request);
-        }
-    }
-
-    private void searchPart(long now, long connection, long sequence, Request request) {
-        Consumer<Reply> respond = reply -> parts.network.sendReply(connection, sequence, reply);
-        if (parts.handshakes.inboundPeer(connection) == null) {
+    private void script(
+            long now, long connection, long sequence, Request request, Consumer<Reply> respond) {
+        boolean isFromNode = isNode(connection);
+        if (ScriptKill.isKillRequest(request)) {
+            // The script may precede this in the same pipeline.
+            parts.frameSender.flush();
+            parts.scriptKill.request(now, connection, sequence, request);
+        } else if (BusyScripts.isAnnouncement(request) && isFromNode) {
+            parts.busyScripts.receive(now, request);
+            respond.accept(Reply.ok());
+        } else if (ScriptTable.isReset(request) && !isFromNode) {
             respond.accept(NodesOnly.refusal(request.verb()));
+        } else if (PeerScripts.isPinRequest(request) && isFromNode) {
+            respond.accept(parts.requests.scripts.pinned().request(connection, request));
         } else {
-            parts.searches.fromNode(now, request, respond);
+            parts.requests.scripts.request(request, respond);
         }
     }
 
@@ -167,20 +151,6 @@ final class RequestRouter {
             return parts.views.durableView();
         }
         return isServer(connection) ? parts.views.view() : parts.views.view().byNode();
-    }
-
-    /** Executes a Redis command without keys. */
-    private void call(long now, long connection, long sequence, Request call) {
-        if (Searches.serves(call)) {
-            parts.searches.call(
-                    now,
-                    connection,
-                    call,
-                    parts.catalog,
-                    reply -> parts.network.sendReply(connection, sequence, reply));
-        } else {
-            parts.clients.call(connection, sequence, call);
-        }
     }
 
     /** Only a caller without a codec passes a request on keys as text. */
@@ -202,18 +172,8 @@ final class RequestRouter {
         }
     }
 
-    private void setConfig(long now, long connection, long sequence, Request request) {
-        Reply own =
-                Settings.concernsBackups(request) ? parts.backupSchedule.refusal(request) : null;
-        if (own == null) {
-            parts.catalog.change(now, connection, sequence, request);
-        } else {
-            parts.network.sendReply(connection, sequence, own);
-        }
-    }
-
     private void receiveForwarded(long now, long connection, long sequence, Request frame) {
-        if (parts.handshakes.inboundPeer(connection) == null) {
+        if (!isNode(connection)) {
             parts.network.sendReply(connection, sequence, NodesOnly.refusal(frame.verb()));
         } else {
             parts.frameReceiver.receive(now, connection, sequence, frame, parts.data::admit);
@@ -239,9 +199,12 @@ final class RequestRouter {
         };
     }
 
+    private boolean isNode(long connection) {
+        return parts.handshakes.inboundPeer(connection) != null;
+    }
+
     /** Whether the connection belongs to a node or coordinator that has completed its handshake. */
     private boolean isServer(long connection) {
-        return parts.handshakes.inboundPeer(connection) != null
-                || parts.handshakes.isCoordinator(connection);
+        return isNode(connection) || parts.handshakes.isCoordinator(connection);
     }
 }

@@ -181,7 +181,7 @@ class CopyTest {
         source.put(2, null);
         source.purge(3, 1);
         assertThat(applyChunk(readChunk(new Version(5, 1)))).isTrue();
-        assertThat(target.rows.find(SLOT, OTHER_KEY)).isNull();
+        assertThat(target.rows.find(OTHER_KEY)).isNull();
         assertSameContent();
     }
 
@@ -284,7 +284,7 @@ class CopyTest {
         assertThat(applyChunk(chunk)).isFalse();
         assertThat(target.slot.transferring()).isFalse();
         assertThat(target.slot.digest()).isEqualTo(before);
-        assertThat(target.rows.find(SLOT, KEY).sequence()).isEqualTo(9);
+        assertThat(target.rows.find(KEY).sequence()).isEqualTo(9);
     }
 
     /** After a crash within the turn, storing only one of them would make this replica differ from the others. */
@@ -331,7 +331,7 @@ class CopyTest {
         TransferChunk fullChunk = readChunk(null);
         applyChunk(fullChunk);
         target.rows.flush();
-        byte[] row = target.rows.find(SLOT, KEY).bytes().clone();
+        byte[] row = target.rows.find(KEY).bytes().clone();
         row[row.length - 5] ^= 1;
         try (StoreBatch batch = target.store.newBatch()) {
             batch.put(RowSpace.DATA, SLOT, KEY.bytes(), row);

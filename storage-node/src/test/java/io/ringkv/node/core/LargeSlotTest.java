@@ -153,7 +153,7 @@ class LargeSlotTest {
     }
 
     private ReplicatedRecord write(Key key, Row row, @Nullable StoredRequestId id) {
-        Row old = source.rows.find(SLOT, key);
+        Row old = source.rows.find(key);
         ReplicatedRecord record = new ReplicatedRecord(
                 SLOT,
                 TERM,

@@ -61,7 +61,7 @@ class RandomCopiesTest {
 
         /** The state that a client can observe: the value's version, and the original result of each request. */
         KeyState state(Key key, Set<RequestId> requests) {
-            Row row = rows.find(SLOT, key);
+            Row row = rows.find(key);
             Map<String, StoredRequestId> results = new TreeMap<>();
             RequestIds ids = new RequestIds(rows, new ClusterClock(() -> 0));
             for (RequestId request : requests) {
@@ -205,7 +205,7 @@ class RandomCopiesTest {
         /** A put or a delete, as a primary with these rows writes it. */
         private ReplicatedRecord write(Replica primary) {
             Key key = key(random.nextInt(KEYS));
-            Row previous = primary.rows.find(SLOT, key);
+            Row previous = primary.rows.find(key);
             Version version = new Version(term, ++sequence);
             RequestId id = random.nextInt(3) == 0 ? null : newId(primary);
             Row row = previous != null && previous.isPut() && random.nextInt(3) == 0

@@ -174,7 +174,7 @@ class SlotContentTest {
         assertThat(isStored(KEY)).isTrue();
         assertThat(isStored(OTHER_KEY)).isFalse();
         assertThat(isStored(THIRD_KEY)).isTrue();
-        assertThat(rows.find(SLOT, OTHER_KEY)).isNull();
+        assertThat(rows.find(OTHER_KEY)).isNull();
         assertThat(slot.counts().tombstones()).isEqualTo(1);
         assertThat(slot.counts().unpurged()).isEqualTo(1);
         assertThat(new SlotScan(rows, slot).readAll().matchesExpected()).isTrue();
@@ -289,7 +289,7 @@ class SlotContentTest {
             batch.put(RowSpace.DATA, SLOT, KEY.bytes(), row);
             store.write(batch);
         }
-        assertThatThrownBy(() -> rows.find(SLOT, KEY)).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> rows.find(KEY)).isInstanceOf(StoreException.class);
         assertThatThrownBy(this::afterRestart).isInstanceOf(StoreException.class);
     }
 

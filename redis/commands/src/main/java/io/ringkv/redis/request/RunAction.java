@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * At least two consecutive Redis commands or verbs of one connection, on keys of one database. They take effect in order. Only a primary of
+ * Consecutive Redis commands or verbs of one connection, on keys of one database. They take effect in order. Only a primary of
  * the whole database executes a run, wholly or not at all. Otherwise its client's node splits it.
  *
  * <p>If all parts have succeeded at once, the block of the reply is their output in the client's protocol. If the run was split, the reply has an

@@ -2,6 +2,7 @@
  * Executes the requests on the keys of one slot. Each package may use those before it:
  *
  * <ol>
+ *   <li>{@code context}: what all of them use of the lower layers
  *   <li>{@code buffer}: the rows that an operation has read and written, before anything is committed
  *   <li>{@code script}: the engine for Redis commands and Lua scripts, and the script cache
  *   <li>{@code read}: read confirmation and leases

@@ -5,7 +5,6 @@ import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.record.RequestResult;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredValue;
-import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -13,8 +12,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotWatermarks;
 import io.ringkv.node.core.storage.slot.WatermarkCleanup;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,27 +27,15 @@ public final class InternalWrites {
     private final Rows rows;
     private final SlotLog log;
     private final UncommittedMessages messages;
-    private final ClusterClock clock;
     private final List<PrimaryRole> flushed = new ArrayList<>();
     private Consumer<List<PrimaryRole>> onFlush = roles -> {};
     private long expirations;
     private long commits;
 
-    public InternalWrites(
-            Rows rows, SlotLog log, UncommittedMessages messages, ClusterClock clock) {
+    public InternalWrites(Rows rows, SlotLog log, UncommittedMessages messages) {
         this.rows = rows;
         this.log = log;
         this.messages = messages;
-        this.clock = clock;
-    }
-
-    /** Returns the row, or its tombstone if it has expired. It is then deleted first, so that every later primary agrees (rule D3). */
-    public @Nullable Row expireIfDue(long now, PrimaryRole role, Key key, @Nullable Row row) {
-        if (row == null || row.nextExpiryMs() == Row.NEVER) {
-            return row;
-        }
-        long nowMs = clock.millis(now);
-        return row.hasExpiredAt(nowMs) ? expire(role, key, row, nowMs) : row;
     }
 
     /** Deletes a value that has expired at this time, or records that some of its fields have. Returns the new row. */
@@ -72,7 +57,7 @@ public final class InternalWrites {
 
     private Row markFieldsExpired(PrimaryRole role, Key key, long nowMs) {
         // The caller may hold the row without its value.
-        Row hash = Objects.requireNonNull(rows.find(role.slotNumber(), key));
+        Row hash = Objects.requireNonNull(rows.find(key));
         LogEntry entry = log.newEntry(role);
         Row marked = Row.withValue(
                 role.slotNumber(),
@@ -189,7 +174,7 @@ public final class InternalWrites {
     public void addRows(LogEntry entry, Map<Key, Row> changes) {
         int slot = entry.role().slotNumber();
         changes.forEach((key, row) -> {
-            Row previous = rows.peekWithoutValue(slot, key);
+            Row previous = rows.peekWithoutValue(key);
             if (previous != null || !isDeletedPage(key, row)) {
                 entry.addRow(
                         key, previous, row.withVersion(slot, key.bytes(), entry.nextVersion()));

@@ -161,7 +161,7 @@ public final class SlotLog {
             record = i < last ? record : record.withReplies(entry.replies());
             bytes += record.wireBytes();
             if (record.replacesLive()) {
-                record = record.withDelta(rows.deltaTo(role.slotNumber(), key, record.row()));
+                record = record.withDelta(rows.deltaTo(key, record.row()));
             }
             apply(role, key, record, entry.keepsExpiry(i), writer);
             records.set(i, record);
@@ -267,7 +267,7 @@ public final class SlotLog {
             }
             return;
         }
-        keyLists.written(role.slotNumber(), key, record.row());
+        keyLists.written(key, record.row());
         if (record.row().holdsKey()
                 || record.row().isTombstone() && !replacesFlushedKey(role, record)) {
             onKeyChanged.changed(role, key, record.row(), keepsExpiry, writer);
@@ -282,14 +282,12 @@ public final class SlotLog {
     /** Returns the record, extended to drop the request ids of its key that their clients have acknowledged. */
     private ReplicatedRecord withAcknowledgedIdsDropped(
             PrimaryRole role, Key key, ReplicatedRecord record) {
-        List<StoredRequestId> acknowledgedIds =
-                !role.hasStoredIds() || record.row().isWatermark()
-                        ? List.of()
-                        : role.storedIds()
-                                .takeAcknowledged(
-                                        key,
-                                        requestIds::isAcknowledged,
-                                        id -> rows.findRequestId(role.slotNumber(), key, id));
+        List<StoredRequestId> acknowledgedIds = !role.hasStoredIds()
+                        || record.row().isWatermark()
+                ? List.of()
+                : role.storedIds()
+                        .takeAcknowledged(
+                                key, requestIds::isAcknowledged, id -> rows.findRequestId(key, id));
         if (record.storedId() != null) {
             role.storedIds().add(key, record.storedId());
         }

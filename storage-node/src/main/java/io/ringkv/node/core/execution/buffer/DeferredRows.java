@@ -57,8 +57,7 @@ public record DeferredRows(PageId last, int pages) {
 
     /** Returns null unless the slot has rows that are not applied yet. */
     public static @Nullable DeferredRows of(Slot slot, Rows rows) {
-        Row row =
-                slot.counts().pages() == 0 ? null : rows.peek(slot.number(), keyOf(slot.number()));
+        Row row = slot.counts().pages() == 0 ? null : rows.peek(keyOf(slot.number()));
         return row == null || !row.isPage()
                 ? null
                 : new DeferredRows(
@@ -82,8 +81,7 @@ public record DeferredRows(PageId last, int pages) {
     /** Adds the changes that replace the last page by its rows. */
     public void addNextStep(int slot, Rows rows, Map<Key, Row> changes) {
         Key key = new Key(slot, last.rowKey(slot));
-        Row page =
-                Objects.requireNonNull(rows.peek(slot, key), "a page of deferred rows is missing");
+        Row page = Objects.requireNonNull(rows.peek(key), "a page of deferred rows is missing");
         for (ByteBuf in = Unpooled.wrappedBuffer(page.value()); in.isReadable(); ) {
             changes.put(new Key(slot, readBytes(in)), Row.of(readBytes(in)));
         }

@@ -23,6 +23,6 @@ public record WholeStrings(Rows rows, int bytesMax) {
     }
 
     private @Nullable Page page(int slot, PageId id) {
-        return Page.of(rows.peek(slot, new Key(slot, id.rowKey(slot))));
+        return Page.of(rows.peek(new Key(slot, id.rowKey(slot))));
     }
 }

@@ -142,14 +142,14 @@ final class EvictionCandidates {
                 read++;
                 lastSampledKey[slot] = key.bytes();
                 if (!needsRows) {
-                    pool.add(new Candidate(role, key, rankByUse(now, slot, key)));
+                    pool.add(new Candidate(role, key, rankByUse(now, key)));
                     continue;
                 }
                 Row cached = rows.peekCached(key);
                 Row row = cached == null ? Row.of(cursor.row()) : cached;
                 bytes += row.bytes().length;
                 if (isEvictable(row)) {
-                    pool.add(new Candidate(role, key, rank(now, nowMs, slot, key, row)));
+                    pool.add(new Candidate(role, key, rank(now, nowMs, key, row)));
                 }
             }
         }
@@ -169,19 +169,19 @@ final class EvictionCandidates {
     }
 
     /** Expired values are evicted before all others. */
-    private long rank(long now, long nowMs, int slot, Key key, Row row) {
+    private long rank(long now, long nowMs, Key key, Row row) {
         if (row.hasExpiredAt(nowMs)) {
             return Long.MIN_VALUE;
         }
-        return policy.order() == Eviction.Order.TTL ? row.expiryMs() : rankByUse(now, slot, key);
+        return policy.order() == Eviction.Order.TTL ? row.expiryMs() : rankByUse(now, key);
     }
 
-    private long rankByUse(long now, int slot, Key key) {
+    private long rankByUse(long now, Key key) {
         return switch (policy.order()) {
-            case LFU -> accessTimes.frequency(now, slot, key);
+            case LFU -> accessTimes.frequency(now, key);
             // The order changes about every second, so that no key stays for ever.
             case RANDOM -> (key.hash() ^ now >> 30) * 0x9E3779B97F4A7C15L >>> 1;
-            case LRU, TTL, NONE -> accessTimes.of(now, slot, key);
+            case LRU, TTL, NONE -> accessTimes.of(now, key);
         };
     }
 
@@ -192,13 +192,13 @@ final class EvictionCandidates {
             Candidate candidate = pool.get(pool.size() - 1);
             int slot = candidate.role.slot().number();
             Row row = claims.isAvailable(candidate.role)
-                    ? rows.peekWithoutValue(slot, candidate.key)
+                    ? rows.peekWithoutValue(candidate.key)
                     : null;
             if (row != null
                     && isEvictable(row)
-                    && rank(now, nowMs, slot, candidate.key, row) <= candidate.rank) {
+                    && rank(now, nowMs, candidate.key, row) <= candidate.rank) {
                 long idleMs = policy.order() == Eviction.Order.LRU
-                        ? AccessTimes.millisSince(now, accessTimes.of(now, slot, candidate.key))
+                        ? AccessTimes.millisSince(now, accessTimes.of(now, candidate.key))
                         : 0;
                 return new Victim(candidate.role, candidate.key, row, idleMs);
             }

@@ -132,7 +132,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     /** See {@link UpcomingExpiries#keyChanged}. */
     public void keyChanged(PrimaryRole role, Key key, Row row, boolean keepsExpiry) {
-        upcoming.keyChanged(role.slotNumber(), key, row, keepsExpiry);
+        upcoming.keyChanged(key, row, keepsExpiry);
     }
 
     /** Whether the slot may have expired keys that only a scan would find. */
@@ -228,8 +228,8 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         return super.work(now, rowsMax);
     }
 
-    private int expireOrWait(long now, int slot, Key key) {
-        PrimaryRole role = roleTable.of(slot);
+    private int expireOrWait(long now, Key key) {
+        PrimaryRole role = roleTable.of(key.slot());
         if (role == null) {
             return 1;
         }
@@ -268,7 +268,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
 
     /** Returns the cost, in rows. */
     private int expire(long now, PrimaryRole role, Key key, boolean hasWaited) {
-        Row row = rows.peekWithoutValue(role.slotNumber(), key);
+        Row row = rows.peekWithoutValue(key);
         if (row == null || row.nextExpiryMs() == Row.NEVER || row.nextExpiryMs() > tickMs) {
             if (row != null && hasWaited) {
                 // The clock may have been set back meanwhile.
@@ -281,7 +281,7 @@ public final class Expiries extends SlotJob<Expiries.Task> {
             return 1;
         }
         // If fields remain, this write queues the key again, unless it fails.
-        upcoming.checkAgainLater(role.slotNumber(), key);
+        upcoming.checkAgainLater(key);
         Action removal =
                 new CommandAction(RedisCommands.removalOfExpiredFields(key.bytes()), false);
         ownRequests.submit(
@@ -337,14 +337,14 @@ public final class Expiries extends SlotJob<Expiries.Task> {
         }
         if (hasExpired || upcoming.belongsInQueue(scanned)) {
             // A write in this turn may have replaced the row that was scanned.
-            Row newest = rows.peekWithoutValue(role.slotNumber(), key);
+            Row newest = rows.peekWithoutValue(key);
             if (newest != null && newest.hasExpiredAt(nowMs)) {
                 writes.internal.expire(role, key, newest, nowMs);
             } else if (newest != null) {
                 keyChanged(role, key, newest, false);
             }
         } else if (scanned.nextExpiryMs() >= scan.scheduledUntilMs) {
-            upcoming.schedule(role.slotNumber(), key, scanned.nextExpiryMs());
+            upcoming.schedule(key, scanned.nextExpiryMs());
         }
     }
 }

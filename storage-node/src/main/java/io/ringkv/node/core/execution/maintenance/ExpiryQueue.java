@@ -19,7 +19,7 @@ final class ExpiryQueue {
     private static final int ENTRY_BYTES = 160;
     private static final int DROPS_MAX = 1_000;
 
-    record Entry(long expiryMs, long number, int slot, Key key) {}
+    private record Entry(long expiryMs, long number, Key key) {}
 
     private final NavigableSet<Entry> byTime = new TreeSet<>(
             Comparator.comparingLong(Entry::expiryMs).thenComparingLong(Entry::number));
@@ -34,9 +34,9 @@ final class ExpiryQueue {
         this.memory = account.reservation(Purpose.EXPIRIES);
     }
 
-    void put(int slot, Key key, long expiryMs) {
+    void put(Key key, long expiryMs) {
         remove(key);
-        Entry entry = new Entry(expiryMs, ++lastNumber, slot, key);
+        Entry entry = new Entry(expiryMs, ++lastNumber, key);
         byKey.put(key, entry);
         byTime.add(entry);
         memory.add(ENTRY_BYTES + key.bytes().length);
@@ -47,7 +47,7 @@ final class ExpiryQueue {
         for (int i = 0; i < DROPS_MAX && memory.mustShrink(); i++) {
             Entry last = byTime.last();
             remove(last.key);
-            onDropped.accept(last.slot);
+            onDropped.accept(last.key.slot());
         }
     }
 
@@ -59,13 +59,14 @@ final class ExpiryQueue {
         }
     }
 
-    /** Removes and returns the first entry, unless it expires after this time. */
+    /** Removes and returns the first key, unless it expires after this time. */
     @Nullable
-    Entry poll(long nowMs) {
-        Entry first = byTime.isEmpty() || byTime.first().expiryMs > nowMs ? null : byTime.first();
-        if (first != null) {
-            remove(first.key);
+    Key poll(long nowMs) {
+        if (byTime.isEmpty() || byTime.first().expiryMs > nowMs) {
+            return null;
         }
+        Key first = byTime.first().key;
+        remove(first);
         return first;
     }
 }

@@ -35,8 +35,6 @@ final class ExpirySchedule {
 
     private static final int BYTES_MIN = 256 << 10;
 
-    record Entry(int slot, Key key) {}
-
     private static final class Chunk {
         final byte[] bytes;
         final @Nullable Chunk previous;
@@ -111,7 +109,7 @@ final class ExpirySchedule {
 
     /** Removes and returns an entry of the first period, unless that ends after this time. */
     @Nullable
-    Entry poll(long untilMs) {
+    Key poll(long untilMs) {
         Map.Entry<Long, Chunk> first = periods.firstEntry();
         if (first == null || first.getKey() > untilMs) {
             return null;
@@ -124,7 +122,7 @@ final class ExpirySchedule {
             memory.release(chunk.memoryBytes());
             periods.compute(first.getKey(), (any, emptied) -> chunk.previous);
         }
-        return new Entry(slot, new Key(slot, Arrays.copyOfRange(chunk.bytes, chunk.end, keyEnd)));
+        return new Key(slot, Arrays.copyOfRange(chunk.bytes, chunk.end, keyEnd));
     }
 
     /** @param keys the number of keys in the slots that this node leads */

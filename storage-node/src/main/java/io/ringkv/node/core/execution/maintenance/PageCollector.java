@@ -138,7 +138,7 @@ final class PageCollector extends SlotJob<PageCollector.Task> {
     private int collect(PrimaryRole role, Task task, byte[] name) {
         int slot = role.slotNumber();
         Key listKey = new Key(slot, name);
-        Row list = rows.peek(slot, listKey);
+        Row list = rows.peek(listKey);
         if (list == null || !list.isPage()) {
             return 0;
         }
@@ -149,7 +149,7 @@ final class PageCollector extends SlotJob<PageCollector.Task> {
         for (; read < ROWS_PER_STEP && bytes < BYTES_PER_STEP && !items.isEmpty(); read++) {
             GarbageList.Item item = items.remove(items.size() - 1);
             Key key = new Key(slot, item.id().rowKey(slot));
-            Row page = rows.peek(slot, key);
+            Row page = rows.peek(key);
             if (page != null && page.isPage()) {
                 deletes.add(new PageWrite(key, page.withoutValue(), null));
                 bytes += page.length();

@@ -29,7 +29,7 @@ final class UpcomingExpiries {
     @FunctionalInterface
     interface Expirer {
         /** Returns the cost, in rows; 0 if the key has to be tried again. */
-        int expireIfDue(long now, int slot, Key key);
+        int expireIfDue(long now, Key key);
     }
 
     private final RoleTable roles;
@@ -89,9 +89,9 @@ final class UpcomingExpiries {
     }
 
     /** @param keepsExpiry whether the replaced row had the same expiry, which is therefore known already */
-    void keyChanged(int slot, Key key, Row row, boolean keepsExpiry) {
+    void keyChanged(Key key, Row row, boolean keepsExpiry) {
         if (belongsInQueue(row)) {
-            addToQueue(slot, key, row.nextExpiryMs());
+            addToQueue(key, row.nextExpiryMs());
             return;
         }
         if (keepsExpiry) {
@@ -101,7 +101,7 @@ final class UpcomingExpiries {
             queue.remove(key);
         }
         if (row.nextExpiryMs() != Row.NEVER) {
-            schedule(slot, key, row.nextExpiryMs());
+            schedule(key, row.nextExpiryMs());
         }
     }
 
@@ -114,16 +114,16 @@ final class UpcomingExpiries {
                         || row.length() >= LARGE_ROW_BYTES);
     }
 
-    void schedule(int slot, Key key, long expiryMs) {
-        schedule.add(slot, key.bytes(), expiryMs);
+    void schedule(Key key, long expiryMs) {
+        schedule.add(key.slot(), key.bytes(), expiryMs);
     }
 
-    void checkAgainLater(int slot, Key key) {
-        schedule(slot, key, dueMs() + intervalMs);
+    void checkAgainLater(Key key) {
+        schedule(key, dueMs() + intervalMs);
     }
 
-    private void addToQueue(int slot, Key key, long expiryMs) {
-        queue.put(slot, key, expiryMs);
+    private void addToQueue(Key key, long expiryMs) {
+        queue.put(key, expiryMs);
         isQueueDue |= expiryMs <= tickMs;
         shrink();
     }
@@ -152,36 +152,36 @@ final class UpcomingExpiries {
     /** The queue and the schedule each get the whole limit. */
     void expireDue(long now, long rowsMax) {
         for (long cost = 0; cost < rowsMax && isQueueDue; ) {
-            ExpiryQueue.Entry next = queue.poll(tickMs);
+            Key next = queue.poll(tickMs);
             isQueueDue = next != null;
-            cost += next == null ? 0 : expireQueued(now, next.slot(), next.key());
+            cost += next == null ? 0 : expireQueued(now, next);
         }
         for (long cost = 0; cost < rowsMax && isScheduleDue; ) {
-            ExpirySchedule.Entry next = schedule.poll(dueMs());
+            Key next = schedule.poll(dueMs());
             isScheduleDue = next != null;
-            cost += next == null ? 0 : takeScheduled(now, next.slot(), next.key());
+            cost += next == null ? 0 : takeScheduled(now, next);
         }
     }
 
-    private int expireQueued(long now, int slot, Key key) {
-        int cost = expirer.expireIfDue(now, slot, key);
+    private int expireQueued(long now, Key key) {
+        int cost = expirer.expireIfDue(now, key);
         if (cost == 0) {
-            addToQueue(slot, key, tickMs + QUEUE_RETRY_MS);
+            addToQueue(key, tickMs + QUEUE_RETRY_MS);
         }
         return Math.max(1, cost);
     }
 
-    private int takeScheduled(long now, int slot, Key key) {
+    private int takeScheduled(long now, Key key) {
         if (isPrompt) {
-            Row row = roles.of(slot) == null ? null : rows.peekWithoutValue(slot, key);
+            Row row = roles.of(key.slot()) == null ? null : rows.peekWithoutValue(key);
             if (row != null && belongsInQueue(row)) {
-                addToQueue(slot, key, row.nextExpiryMs());
+                addToQueue(key, row.nextExpiryMs());
             }
             return 1;
         }
-        int cost = expirer.expireIfDue(now, slot, key);
+        int cost = expirer.expireIfDue(now, key);
         if (cost == 0) {
-            schedule(slot, key, tickMs + intervalMs / SCHEDULE_RETRIES_PER_INTERVAL);
+            schedule(key, tickMs + intervalMs / SCHEDULE_RETRIES_PER_INTERVAL);
         }
         return Math.max(1, cost);
     }

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.read;
 
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.AccessTimes;
@@ -36,10 +37,10 @@ public final class KeyPrefetch {
     @SuppressWarnings("UnusedVariable")
     private long sink;
 
-    public KeyPrefetch(RoleTable roles, Rows rows, AccessTimes accessTimes) {
-        this.accessTimes = accessTimes;
-        this.roles = roles;
-        this.rows = rows;
+    public KeyPrefetch(LocalSlots storage) {
+        this.accessTimes = storage.accessTimes();
+        this.roles = storage.roles();
+        this.rows = storage.rows();
     }
 
     /** Ignores the keys beyond {@link #KEYS_MAX}. */

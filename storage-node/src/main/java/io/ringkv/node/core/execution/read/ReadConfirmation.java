@@ -1,11 +1,10 @@
 package io.ringkv.node.core.execution.read;
 
-import io.ringkv.node.core.cluster.peer.Handshakes;
 import io.ringkv.node.core.cluster.peer.Peer;
-import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodeTiming;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.model.LastCommits;
@@ -104,18 +103,17 @@ public final class ReadConfirmation {
     private boolean dirty;
 
     public ReadConfirmation(
-            Peers peers,
-            Handshakes handshakes,
+            ClusterLinks cluster,
             OperationReplies replies,
             ReplyCache replyCache,
             NodeConfig config,
             LongSupplier epoch) {
-        this.implicit = new ImplicitConfirmation(handshakes, epoch);
+        this.implicit = new ImplicitConfirmation(cluster.handshakes(), epoch);
         this.replies = replies;
         this.replyCache = replyCache;
         this.timing = config.timing();
         this.leases = new Leases(config);
-        this.rounds = new ConfirmRounds(peers, config, leases, epoch);
+        this.rounds = new ConfirmRounds(cluster.peers(), config, leases, epoch);
         this.enforced = config.rules().isEnabled(Rule.Q1);
         this.checksOwnTerm = config.rules().isEnabled(Rule.Q1_OWN);
         this.epoch = epoch;
@@ -228,7 +226,7 @@ public final class ReadConfirmation {
 
     /** Replies to all confirmed reads, and sends one CONFIRM for this turn's reads unless leases cover them. */
     public void endTurn(long now) {
-        replies.endTurn();
+
         leases.endTurn(now);
         if (!currentReads.isEmpty()) {
             requestForCurrentReads(now);

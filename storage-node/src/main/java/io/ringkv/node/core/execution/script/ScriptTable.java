@@ -7,6 +7,7 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Formats;
@@ -77,19 +78,17 @@ public final class ScriptTable implements Peers.Listener {
     private final long bytesMax;
 
     public ScriptTable(
-            Peers peers,
-            FrameSender frames,
-            DurableView views,
+            ClusterLinks cluster,
             Scripts scripts,
             LibraryStates libraries,
             NodePorts ports,
             NodeBounds bounds) {
-        this.views = views;
+        this.views = cluster.views();
+        this.frames = cluster.frames();
+        this.peers = cluster.peers();
         this.libraries = libraries;
         this.memory = ports.memory().reservation(Purpose.SCRIPTS);
         this.bytesMax = bounds.scriptSourceBytes();
-        this.peers = peers;
-        this.frames = frames;
         this.scripts = scripts;
         this.compiler = new BackgroundCompiler(ports, bounds);
         this.functions = new Functions(compiler, this::resetEverywhere);

@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.request.model.LastCommits;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;

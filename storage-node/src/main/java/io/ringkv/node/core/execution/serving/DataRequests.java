@@ -1,5 +1,7 @@
 package io.ringkv.node.core.execution.serving;
 
+import io.ringkv.node.core.execution.context.LocalSlots;
+import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.execution.write.SharedWrites;
 import io.ringkv.node.core.request.model.Forwarded;
@@ -56,7 +58,7 @@ public final class DataRequests {
             LoadMeter load) {
 
         this.admission = admission;
-        this.arrivals = new PrefetchBatch(storage.newPrefetch());
+        this.arrivals = new PrefetchBatch(new KeyPrefetch(storage));
         this.held = held;
         this.forwarder = forwarder;
         this.ordered = ordered;

@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.Rules;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
@@ -61,16 +62,11 @@ final class Forwarder {
     private long remoteCount;
     private boolean hasReleasedSlots;
 
-    Forwarder(
-            Rules rules,
-            DurableView views,
-            OperationReplies replies,
-            FrameSender frames,
-            RequestNumbers numbers) {
+    Forwarder(Rules rules, ClusterLinks cluster, OperationReplies replies, RequestNumbers numbers) {
+        this.frames = cluster.frames();
+        this.views = cluster.views();
         this.rules = rules;
-        this.views = views;
         this.replies = replies;
-        this.frames = frames;
         this.numbers = numbers;
     }
 

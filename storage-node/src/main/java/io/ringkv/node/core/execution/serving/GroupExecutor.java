@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.serving;
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.replication.primary.PrimaryRole;

@@ -1,6 +1,5 @@
 package io.ringkv.node.core.execution.serving;
 
-import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
@@ -9,8 +8,6 @@ import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.view.Assignment;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -52,9 +49,8 @@ final class MultiSlotConfirmation implements Peer.ReplyHandler {
                         isConfirmedBySender));
     }
 
-    /** @param row what has been read; null if the key has no row */
-    void await(PrimaryRole role, @Nullable Row row) {
-        long sequence = role.sequenceToAwait(row);
+    /** @param sequence what must be committed first */
+    void await(PrimaryRole role, long sequence) {
         if (isNew(role.assignment()) || sequence > role.committed()) {
             awaited++;
             confirmation.add(read, role, sequence, Reply.ok());

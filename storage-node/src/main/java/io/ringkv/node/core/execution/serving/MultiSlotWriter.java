@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.serving;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.execution.read.KeyPrefetch.Use;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
@@ -61,7 +62,7 @@ final class MultiSlotWriter {
         this.confirmation = confirmation;
         this.replies = replies;
         this.load = load;
-        this.prefetch = storage.newPrefetch();
+        this.prefetch = new KeyPrefetch(storage);
     }
 
     /**
@@ -115,12 +116,12 @@ final class MultiSlotWriter {
                     || delete.bySlot().keyCountOf(part) > 1) {
                 continue;
             }
-            Row row = storage.rows().find(slot, keys[part], Rows.Need.METADATA);
+            Row row = storage.rows().find(keys[part], Rows.Need.METADATA);
             if (row == null || row.isTombstone()) {
                 absent.set(part);
                 load.countRequests(slot, 1);
                 storage.cache().addUnlogged(attempt, slot, NOTHING_DELETED);
-                confirmed.await(role, row);
+                confirmed.await(role, role.sequenceToAwait(row));
             }
         }
         confirmed.then(outcome -> {

@@ -1,22 +1,18 @@
 package io.ringkv.node.core.execution.serving;
 
 import io.ringkv.model.cluster.Majority;
-import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.write.Outcome;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.retry.Attempt;
-import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.redis.request.Level;
 import io.ringkv.redis.request.Route;
 
 import org.jspecify.annotations.Nullable;
-
-import java.util.function.Predicate;
 
 /** Executes the requests for the slots of which this node is the primary, and says when they must wait instead. */
 final class PrimaryExecutor {
@@ -27,9 +23,8 @@ final class PrimaryExecutor {
     private final WritePath writes;
     private final OperationReplies replies;
     private final AttemptGate gate;
+    private final WritePauses pauses;
     private final PropagatedTerms propagatedTerms = new PropagatedTerms();
-    private boolean writesHeld;
-    private @Nullable Predicate<Operation> throttle;
 
     PrimaryExecutor(
             LocalSlots storage,
@@ -37,7 +32,9 @@ final class PrimaryExecutor {
             HeldSlots held,
             WritePath writes,
             OperationReplies replies,
-            AttemptGate gate) {
+            AttemptGate gate,
+            WritePauses pauses) {
+        this.pauses = pauses;
         this.storage = storage;
         this.views = views;
         this.held = held;
@@ -48,18 +45,6 @@ final class PrimaryExecutor {
 
     PropagatedTerms propagatedTerms() {
         return propagatedTerms;
-    }
-
-    void holdWrites(boolean isHeld) {
-        writesHeld = isHeld;
-    }
-
-    void throttleWrites(@Nullable Predicate<Operation> mustWait) {
-        throttle = mustWait;
-    }
-
-    boolean writesHeld() {
-        return writesHeld;
     }
 
     boolean mustReturn(Operation operation, long term) {
@@ -87,8 +72,7 @@ final class PrimaryExecutor {
         return !isOpen(role)
                 || AttemptGate.mustAwaitActiveTerm(operation, role)
                 || operation.isWrite()
-                        && (writesHeld
-                                || throttle != null && throttle.test(operation)
+                        && (pauses.holds(operation)
                                 || awaitsReplicas(now, operation, role)
                                 || awaitsLastReplicas(now, operation, role));
     }
@@ -139,18 +123,6 @@ final class PrimaryExecutor {
     long newestExecutedOf(Attempt attempt) {
         long uncached = writes.shared.newestUncachedOf(attempt);
         return uncached != 0 ? uncached : storage.cache().newestOf(attempt);
-    }
-
-    /** Reads one key of a split command. */
-    @Nullable
-    Row readRow(long now, PrimaryRole role, Key key, Rows.Need need, boolean touches) {
-        if (touches) {
-            storage.accessTimes().recordAccess(now, key);
-        }
-        Row row = writes.internal.expireIfDue(
-                now, role, key, storage.rows().find(key.slot(), key, need));
-        writes.readCounts.add(row != null && row.holdsKey());
-        return row;
     }
 
     /** Replies at once, because the read that computed the chunks has been confirmed. */

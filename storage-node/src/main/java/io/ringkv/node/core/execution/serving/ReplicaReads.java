@@ -5,6 +5,8 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.buffer.DeferredRows;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.pending.Operation;

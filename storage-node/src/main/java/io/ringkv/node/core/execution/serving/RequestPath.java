@@ -5,6 +5,8 @@ import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.script.ScriptTable;
 import io.ringkv.node.core.execution.write.LoadMeter;
@@ -34,6 +36,7 @@ public final class RequestPath implements StatsSource {
     public final LastCommits lastCommits = new LastCommits();
 
     private final HeldSlots held = new HeldSlots();
+    private final OperationReplies replies;
     private final ReplyCache cache;
     private final RequestNumbers numbers;
     private final AttemptGate gate;
@@ -53,50 +56,27 @@ public final class RequestPath implements StatsSource {
             OperationReplies replies) {
         DurableView views = cluster.views();
         Peers peers = cluster.peers();
+        this.replies = replies;
         cache = storage.cache();
 
         ownIds = new OwnRequestIds(cluster.clock(), ports.random(), config.timing());
         numbers = new RequestNumbers(ports.random(), peers, cluster.frames(), cache);
-        forwarder = new Forwarder(config.rules(), views, replies, cluster.frames(), numbers);
+        forwarder = new Forwarder(config.rules(), cluster, replies, numbers);
         gate = new AttemptGate(config.rules(), cluster.handshakes(), cache, replies);
-        reads = new ReadConfirmation(
-                peers, cluster.handshakes(), replies, cache, config, views::epoch);
-        writes = new WritePath(
-                config.bounds(),
-                ports,
-                storage.roles(),
-                storage.rows(),
-                storage.totals(),
-                storage.capacity(),
-                storage.accessTimes(),
-                cache,
-                views,
-                cluster.clock(),
-                cluster.broker(),
-                reads,
-                replies);
+        reads = new ReadConfirmation(cluster, replies, cache, config, views::epoch);
+        writes = new WritePath(config.bounds(), ports, storage, cluster, reads, replies);
         load = writes.load;
         intents = new PendingIntents(writes.deferred);
         scripts = new ScriptTable(
-                peers,
-                cluster.frames(),
-                views,
-                writes.engine.scripts(),
-                writes.libraries,
-                ports,
-                config.bounds());
+                cluster, writes.engine.scripts(), writes.libraries, ports, config.bounds());
         redirects = new Redirects(config, views, replies);
         admission = new RequestAdmission(config, replies, scripts, redirects);
 
-        PrimaryExecutor executor = new PrimaryExecutor(storage, views, held, writes, replies, gate);
-        MultiSlotReader multiSlotReader = new MultiSlotReader(
-                views,
-                storage,
-                executor,
-                reads,
-                replies,
-                load,
-                config.bounds().limits().valueBytesMax());
+        pauses = new WritePauses(config.rules());
+        PrimaryExecutor executor =
+                new PrimaryExecutor(storage, views, held, writes, replies, gate, pauses);
+        MultiSlotReader multiSlotReader =
+                new MultiSlotReader(views, storage, executor, reads, replies, writes);
         CombinedAttempts combined = new CombinedAttempts(
                 views,
                 forwarder,
@@ -148,7 +128,6 @@ public final class RequestPath implements StatsSource {
                         lastCommits),
                 combined,
                 load);
-        pauses = new WritePauses(config.rules(), slots);
 
         peers.listen(numbers);
     }
@@ -205,6 +184,7 @@ public final class RequestPath implements StatsSource {
 
     public boolean hasPendingWork() {
         return forwarder.hasReleasedSlots()
+                || pauses.isRelaxed
                 || ordered.hasPendingWork()
                 || splits.readyCount() > 0
                 || writes.longOperations.hasPendingWork()
@@ -231,13 +211,15 @@ public final class RequestPath implements StatsSource {
         data.routeArrivals(now);
         data.continueSplits(now);
         ordered.sendReady(now);
-        if (forwarder.hasReleasedSlots()) {
+        if (forwarder.hasReleasedSlots() || pauses.isRelaxed) {
+            pauses.isRelaxed = false;
             slots.retryWaiting(now);
         }
     }
 
     /** Ends the turn. Reads that could not be confirmed wait for the next retry. */
     public void endTurn(long now) {
+        replies.endTurn();
         reads.endTurn(now);
         requeueRestartedReads(now);
         numbers.endTurn(now);

@@ -4,6 +4,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Handshakes;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.execution.write.LoadMeter;
 import io.ringkv.node.core.execution.write.LongOperations;
 import io.ringkv.node.core.execution.write.Outcome;
@@ -20,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 
 /**
  * Routes the requests that need no consistency group. Those of this node's clients go through the {@link Forwarder}, and those that have
@@ -178,28 +178,6 @@ public final class SlotRequests {
             load.countRequests(operation.slot(), 1);
             actOn(now, executor.execute(now, operation, role), operation, role);
         }
-    }
-
-    /**
-     * Holds back client writes that arrive from now on (rule B3). Reads continue, unless they would overtake a held
-     * write.
-     */
-    void holdWrites() {
-        executor.holdWrites(true);
-    }
-
-    void resumeWrites(long now) {
-        executor.holdWrites(false);
-        retryWaiting(now);
-    }
-
-    /** Holds back the writes for which the condition is true; none for null. Call {@link #retryWaiting} after relaxing it. */
-    public void throttleWrites(@Nullable Predicate<Operation> mustWait) {
-        executor.throttleWrites(mustWait);
-    }
-
-    public boolean writesHeld() {
-        return executor.writesHeld();
     }
 
     /** Starts serving these slots, including the writes in flight that they inherited from the previous term. */

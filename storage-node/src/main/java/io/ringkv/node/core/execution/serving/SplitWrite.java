@@ -28,17 +28,6 @@ record SplitWrite(Operation whole, SplitCommand bySlot, PartReplies replies) {
 
     /** @param header null on the client's node */
     Operation operationOf(int part, @Nullable Forwarded header) {
-        DataRequest request = requestOf(part);
-        return new Operation(
-                whole.connection(),
-                whole.sequence(),
-                request,
-                Operation.keysOf(request),
-                whole.arrivedAt(),
-                whole.deadline(),
-                header,
-                null,
-                null,
-                replies.receiver(part));
+        return whole.part(requestOf(part), header, replies.receiver(part));
     }
 }

@@ -53,7 +53,7 @@ final class BackgroundRowReader implements NewestRows {
         RowHolder holder = new RowHolder();
         holder.row = innerPages.get(key);
         if (holder.row == null) {
-            core.read(() -> holder.row = rows.find(slot.number(), key));
+            core.read(() -> holder.row = rows.find(key));
             keepIfInnerPage(key, holder.row);
         }
         return holder.row;
@@ -86,7 +86,7 @@ final class BackgroundRowReader implements NewestRows {
     public List<Row> findFirst(List<Key> keys) {
         List<Row> found = new ArrayList<>();
         // Reading through a large collection must not push everything else out of the row cache.
-        NewestRows direct = key -> rows.peek(slot.number(), key);
+        NewestRows direct = key -> rows.peek(key);
         core.runOnLoop(() -> found.addAll(direct.findFirst(keys)));
         return found;
     }

@@ -15,6 +15,8 @@ import io.ringkv.redis.request.Route;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.ObjLongConsumer;
+
 /**
  * Runs every operation on its primary: admits it, evaluates it within one time slice, and passes the result to the {@link Committer}. What
  * cannot finish has no effect, and its {@link Outcome} says why.
@@ -191,6 +193,30 @@ public final class CommandRunner {
 
     private void commitConflict(long now, Operation attempt, PrimaryRole role) {
         commit(now, attempt, role, new Decision(evaluations.peek(now, role), Reply.conflict()));
+    }
+
+    /**
+     * Evaluates a run of reads on slots that commit separately. Returns null if it cannot finish.
+     *
+     * @param mustAwait gets the slots in which it may have seen an uncommitted write, with the sequence of that
+     */
+    public @Nullable Reply readSlots(
+            long now, Operation run, PrimaryRole first, ObjLongConsumer<PrimaryRole> mustAwait) {
+        Evaluation evaluation = evaluations.open(now, evaluations.millis(now), run, first);
+        evaluation.share();
+        evaluations.readCounts.mark();
+        Reply reply = evaluation.tryEvaluate(run);
+        if (reply == null) {
+            evaluations.readCounts.reset();
+        } else if (!evaluation.store().isUnbuffered()) {
+            evaluation
+                    .store()
+                    .buffers()
+                    .forEach(buffer -> mustAwait.accept(
+                            buffer.role, committer.deleteExpired(buffer.role, buffer.rows)));
+        }
+        evaluations.recycle(evaluation);
+        return reply;
     }
 
     /** Commits the result of an operation that was evaluated in the background, unless the slot can no longer accept the write. */

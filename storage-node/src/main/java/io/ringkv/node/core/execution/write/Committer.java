@@ -255,7 +255,7 @@ public final class Committer {
      * Deletes the expired values that an operation has read, even though the operation itself writes nothing (rule G6).
      * Returns the sequence that must be committed before its reply is sent.
      */
-    private long deleteExpired(PrimaryRole role, OperationRows rows) {
+    long deleteExpired(PrimaryRole role, OperationRows rows) {
         Map<Key, Row> expired = rows.expired();
         expired.forEach((key, row) -> {
             // A flush is in the log already, and one read may find very many of its keys.

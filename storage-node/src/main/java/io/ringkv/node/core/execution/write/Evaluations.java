@@ -11,6 +11,8 @@ import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.ReadReply;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.TimeSliceBudget;
@@ -18,7 +20,6 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.storage.rows.AccessTimes;
-import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
@@ -48,39 +49,25 @@ public final class Evaluations {
 
     /** One that has ended in this turn. Building another would allocate more than a small read does. */
     private @Nullable Evaluation spare;
-    // The operations of one batch share a reading of the clock.
-    private long clockReadAt = Long.MIN_VALUE;
-    private long clockMs;
 
-    Evaluations(
-            WritePath writes,
-            RoleTable roles,
-            Rows rows,
-            AccessTimes accessTimes,
-            DurableView views,
-            ClusterClock clock,
-            NodeBounds bounds) {
-        this.roles = roles;
-        this.rows = rows;
-        this.accessTimes = accessTimes;
+    Evaluations(WritePath writes, LocalSlots storage, ClusterLinks cluster, NodeBounds bounds) {
+        this.clock = cluster.clock();
+        this.views = cluster.views();
+        this.accessTimes = storage.accessTimes();
+        this.rows = storage.rows();
+        this.roles = storage.roles();
         this.readCounts = writes.readCounts;
         this.engine = writes.engine;
         this.load = writes.load;
         this.isLocked = writes::isLocked;
         this.audience = writes.messages;
         this.committer = writes.committer;
-        this.views = views;
-        this.clock = clock;
         this.bounds = bounds;
     }
 
     /** Returns the time at which an operation takes effect, in milliseconds since 1970 (rule G6). */
     long millis(long now) {
-        if (now != clockReadAt) {
-            clockReadAt = now;
-            clockMs = clock.millis(now);
-        }
-        return clockMs;
+        return clock.millis(now);
     }
 
     /** Whether the operation may use all slots of the consistency group. A blocked client's attempt is not ordered, because it may wait for its first slot. */
@@ -113,7 +100,6 @@ public final class Evaluations {
     /** Drops the rows and the arguments of the last evaluation. */
     public void endTurn() {
         spare = null;
-        clockReadAt = Long.MIN_VALUE;
     }
 
     OperationLimits newLimits() {
@@ -143,11 +129,6 @@ public final class Evaluations {
         return newBuffer(new LocalRows(rows), SlotLogPosition.of(role), millis(now), newLimits());
     }
 
-    /** Returns the newest row of a key, which may be a tombstone. */
-    public @Nullable Row newestRow(int slot, Key key) {
-        return rows.find(slot, key);
-    }
-
     /**
      * Executes a read on this node's replica, for consistency level one. Returns null if it exceeds
      * its time slice, because only the primary can keep the slot unchanged for longer.
@@ -155,8 +136,7 @@ public final class Evaluations {
     public @Nullable Reply readReplica(long now, Operation read, Rules rules) {
         if (read.action().isSingleRow()) {
             boolean isGet = read.verb() == Verb.GET;
-            Row row = rows.find(
-                    read.slot(), read.key(), isGet ? Rows.Need.VALUE : Rows.Need.METADATA);
+            Row row = rows.find(read.key(), isGet ? Rows.Need.VALUE : Rows.Need.METADATA);
             if (row == null || !isGet || !row.holdsPagedString()) {
                 // A verb shows a value until its primary has deleted it (rule D3).
                 return ReadReply.of(read.verb(), row, millis(now));

@@ -18,17 +18,17 @@ class LocalRows implements NewestRows {
 
     @Override
     public @Nullable Row find(Key key) {
-        return rows.find(key.slot(), key);
+        return rows.find(key);
     }
 
     @Override
     public @Nullable Row findMetadata(Key key) {
-        return rows.find(key.slot(), key, Rows.Need.METADATA);
+        return rows.find(key, Rows.Need.METADATA);
     }
 
     @Override
     public @Nullable Page readPage(Key key) {
-        return rows.readPage(key.slot(), key);
+        return rows.readPage(key);
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.Staging;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.script.BackgroundBudget;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.LibraryStates;
@@ -106,18 +108,17 @@ public final class LongOperations {
             NodePorts ports,
             WritePath writes,
             NodeBounds bounds,
-            Rows rows,
-            DurableView views,
-            ClusterClock clock,
+            LocalSlots storage,
+            ClusterLinks cluster,
             OperationReplies replies) {
+        this.clock = cluster.clock();
+        this.views = cluster.views();
+        this.rows = storage.rows();
         this.runner = writes.background;
         this.threads = ports.background().concurrency();
         this.account = ports.memory();
         this.bounds = bounds;
-        this.rows = rows;
         this.keyLists = writes.keyLists;
-        this.views = views;
-        this.clock = clock;
         this.replies = replies;
         this.admission = writes.admission;
         this.committer = writes.committer;

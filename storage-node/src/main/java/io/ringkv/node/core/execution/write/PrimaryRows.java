@@ -144,15 +144,13 @@ final class PrimaryRows extends LocalRows {
     }
 
     private @Nullable Row load(Key key, Rows.Need need) {
-        remember(key, rows.find(key.slot(), key, need));
+        remember(key, rows.find(key, need));
         return charged(key, lastRow);
     }
 
     @Override
     public @Nullable Row findWithoutValue(Key key) {
-        Row row = key.equals(lastKey)
-                ? lastRow
-                : charged(key, rows.peekWithoutValue(key.slot(), key));
+        Row row = key.equals(lastKey) ? lastRow : charged(key, rows.peekWithoutValue(key));
         return row == null ? null : row.withoutValue();
     }
 
@@ -171,7 +169,7 @@ final class PrimaryRows extends LocalRows {
 
     @Override
     public KeyUsage usageOf(Key key) {
-        return node.accessTimes.usageOf(now, key.slot(), key);
+        return node.accessTimes.usageOf(now, key);
     }
 
     void recordAccess(Key key) {

@@ -239,9 +239,11 @@ final class PrimaryStore extends MultiSlotStore {
 
     @Override
     public Collection<OperationRows> allRows() {
-        return Stream.concat(Stream.of(firstBuffer()), others().stream())
-                .map(buffer -> buffer.rows)
-                .toList();
+        return buffers().map(buffer -> buffer.rows).toList();
+    }
+
+    Stream<SlotBuffer> buffers() {
+        return Stream.concat(Stream.of(firstBuffer()), others().stream());
     }
 
     @Override

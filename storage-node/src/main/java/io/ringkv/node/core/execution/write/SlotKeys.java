@@ -49,9 +49,7 @@ final class SlotKeys {
                     isDone = !found.isEmpty();
                     return;
                 }
-                Row row = slot.counts().flushedKeys() > 0
-                        ? rows.peek(number, new Key(number, from))
-                        : null;
+                Row row = slot.counts().flushedKeys() > 0 ? rows.peek(new Key(number, from)) : null;
                 bytes += from.length + (row == null ? 0 : row.length());
                 if (row == null || !row.isFlushed()) {
                     found.add(from);

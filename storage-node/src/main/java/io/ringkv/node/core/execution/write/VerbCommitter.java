@@ -71,12 +71,11 @@ final class VerbCommitter {
     @Nullable
     Row newestRow(Operation operation) {
         if (!(operation.action() instanceof VerbAction verb)) {
-            return rows.find(operation.slot(), operation.key(), Rows.Need.METADATA);
+            return rows.find(operation.key(), Rows.Need.METADATA);
         }
         return verb.verb() == Verb.PUT && !verb.options().readsOldValue()
-                ? rows.peekWithoutValue(operation.slot(), operation.key())
+                ? rows.peekWithoutValue(operation.key())
                 : rows.find(
-                        operation.slot(),
                         operation.key(),
                         VerbExecutor.needsValue(verb) ? Rows.Need.VALUE : Rows.Need.METADATA);
     }
@@ -166,7 +165,7 @@ final class VerbCommitter {
      * delayed retry cannot take effect after the reply.
      */
     private void commitNoChange(Operation write, PrimaryRole role, Reply reply) {
-        Row current = rows.peekWithoutValue(write.slot(), write.key());
+        Row current = rows.peekWithoutValue(write.key());
         RequestId id = write.request().id();
         if (id == null && !role.rules().isEnabled(Rule.I4)) {
             replies.complete(write, reply);
@@ -197,7 +196,7 @@ final class VerbCommitter {
      */
     private Version storeConflictingVersion(
             Operation write, PrimaryRole role, RequestId id, Version version) {
-        StoredRequestId original = requestIds.findConflictRow(write.slot(), write.key(), id);
+        StoredRequestId original = requestIds.findConflictRow(write.key(), id);
         if (original != null) {
             return original.version();
         }

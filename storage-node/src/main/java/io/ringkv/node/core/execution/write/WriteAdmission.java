@@ -4,6 +4,7 @@ import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -48,19 +49,17 @@ public final class WriteAdmission {
     private final MemoryBudget memory;
 
     public WriteAdmission(
-            Rows rows,
-            StoreCapacity capacity,
+            LocalSlots storage,
             ReadConfirmation reads,
             OperationReplies replies,
-            ReplyCache replyCache,
             NodeBounds bounds,
             MemoryBudget memory) {
+        this.replyCache = storage.cache();
+        this.capacity = storage.capacity();
+        this.rows = storage.rows();
         this.memory = memory;
-        this.rows = rows;
-        this.capacity = capacity;
         this.reads = reads;
         this.replies = replies;
-        this.replyCache = replyCache;
         this.bounds = bounds;
     }
 

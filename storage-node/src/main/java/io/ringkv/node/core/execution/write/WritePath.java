@@ -1,28 +1,21 @@
 package io.ringkv.node.core.execution.write;
 
-import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.append.DeferredWrites;
 import io.ringkv.node.core.execution.append.InternalWrites;
 import io.ringkv.node.core.execution.append.SlotLog;
 import io.ringkv.node.core.execution.append.UncommittedMessages;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.read.ReadCounts;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.script.LibraryStates;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
-import io.ringkv.node.core.request.retry.ReplyCache;
-import io.ringkv.node.core.storage.rows.AccessTimes;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.KeyLists;
-import io.ringkv.node.core.storage.slot.SlotTotals;
-import io.ringkv.node.core.storage.slot.StoreCapacity;
 
 /** Builds the components through which a primary reads and writes: the evaluators, the committer, and the log below it. */
 public final class WritePath {
@@ -53,43 +46,33 @@ public final class WritePath {
     public WritePath(
             NodeBounds bounds,
             NodePorts ports,
-            RoleTable roles,
-            Rows rows,
-            SlotTotals totals,
-            StoreCapacity capacity,
-            AccessTimes accessTimes,
-            ReplyCache replyCache,
-            DurableView views,
-            ClusterClock clock,
-            Broker broker,
+            LocalSlots storage,
+            ClusterLinks cluster,
             ReadConfirmation reads,
             OperationReplies replies) {
-        requestIds = new RequestIds(rows, clock);
+        requestIds = new RequestIds(storage.rows(), cluster.clock());
         admission = new WriteAdmission(
-                rows,
-                capacity,
-                reads,
-                replies,
-                replyCache,
-                bounds,
-                ports.memory().budget());
-        messages = new UncommittedMessages(broker, replies, ports.memory());
-        keyLists = new KeyLists(rows, totals, views::epoch, ports.memory());
-        log = new SlotLog(rows, keyLists, roles, requestIds, bounds.peerBacklogBytes());
-        internal = new InternalWrites(rows, log, messages, clock);
-        deferred = new DeferredWrites(rows, log, internal, bounds);
+                storage, reads, replies, bounds, ports.memory().budget());
+        messages = new UncommittedMessages(cluster.broker(), replies, ports.memory());
+        keyLists = new KeyLists(
+                storage.rows(), storage.totals(), cluster.views()::epoch, ports.memory());
+        log = new SlotLog(
+                storage.rows(), keyLists, storage.roles(), requestIds, bounds.peerBacklogBytes());
+        internal = new InternalWrites(storage.rows(), log, messages);
+        deferred = new DeferredWrites(storage.rows(), log, internal, bounds);
         ids = new RequestIdCheck(requestIds, admission, reads, replies);
-        committer = new Committer(log, admission, replyCache, messages, internal, reads, replies);
-        verbs = new VerbCommitter(rows, this, reads, replies);
+        committer =
+                new Committer(log, admission, storage.cache(), messages, internal, reads, replies);
+        verbs = new VerbCommitter(storage.rows(), this, reads, replies);
         libraries = new LibraryStates(ports.memory(), bounds.scriptBytes());
         engine = new CommandEngine(bounds, ports.memory(), libraries);
         largeReplies = new LargeReplies(ports.memory(), ports.journal());
         load = new LoadMeter(ports.network()::cpuNanos);
-        evaluations = new Evaluations(this, roles, rows, accessTimes, views, clock, bounds);
+        evaluations = new Evaluations(this, storage, cluster, bounds);
         shared = new SharedWrites(this);
         commands = new CommandRunner(this, replies);
-        background = new BackgroundRunner(ports, bounds, views, messages);
-        longOperations = new LongOperations(ports, this, bounds, rows, views, clock, replies);
+        background = new BackgroundRunner(ports, bounds, cluster.views(), messages);
+        longOperations = new LongOperations(ports, this, bounds, storage, cluster, replies);
     }
 
     /**

@@ -284,7 +284,7 @@ public final class ReplicaStream implements StatsSource {
         if (record.delta() == null) {
             return record;
         }
-        Row base = rows.findBase(record.slot(), key);
+        Row base = rows.findBase(key);
         return base != null && base.version().equals(record.previous())
                 ? record.resolve(base)
                 : null;

@@ -103,46 +103,58 @@ public record Operation(
         return request.route().level();
     }
 
-    public Operation with(DataRequest changed) {
+    private Operation with(DataRequest changed, long until, @Nullable Consumer<Reply> receiver) {
         return new Operation(
                 connection,
                 sequence,
                 changed,
                 keys,
                 arrivedAt,
-                deadline,
+                until,
                 forwarded,
                 localSender,
                 retry,
+                receiver);
+    }
+
+    private Operation with(
+            @Nullable Forwarded header,
+            Peer.@Nullable ReplyHandler sender,
+            @Nullable RetryState state) {
+        return new Operation(
+                connection,
+                sequence,
+                request,
+                keys,
+                arrivedAt,
+                deadline,
+                header,
+                sender,
+                state,
                 onReply);
+    }
+
+    public Operation with(DataRequest changed) {
+        return with(changed, deadline, onReply);
     }
 
     public Operation replyingTo(Consumer<Reply> other) {
-        return new Operation(
-                connection,
-                sequence,
-                request,
-                keys,
-                arrivedAt,
-                deadline,
-                forwarded,
-                localSender,
-                retry,
-                other);
+        return with(request, deadline, other);
+    }
+
+    /** Postpones the deadline as far as the sender allows; not at all if the client has set a timeout. */
+    public Operation extendedBy(long nanos) {
+        long later = Math.min(deadline + nanos, arrivedAt + queueNanos());
+        return with(request, Math.max(deadline, later), onReply);
     }
 
     public Operation withRetryState(@Nullable RetryState state) {
-        return new Operation(
-                connection,
-                sequence,
-                request,
-                keys,
-                arrivedAt,
-                deadline,
-                null,
-                null,
-                state,
-                onReply);
+        return with(null, null, state);
+    }
+
+    /** Returns the operation as this node executes it for itself. */
+    public Operation sentBy(Peer.ReplyHandler sender, Forwarded header) {
+        return with(header, sender, null);
     }
 
     /** Returns one command of this run. It arrives a nanosecond after the previous one, so that their {@linkplain #seed seeds} differ. */
@@ -163,28 +175,27 @@ public record Operation(
                 null);
     }
 
+    /** Returns a request that is sent in place of this one, or of a part of it. */
+    public Operation part(
+            DataRequest part, @Nullable Forwarded header, @Nullable Consumer<Reply> receiver) {
+        return new Operation(
+                connection,
+                sequence,
+                part,
+                keysOf(part),
+                arrivedAt,
+                deadline,
+                header,
+                null,
+                null,
+                receiver);
+    }
+
     /** Returns this run as a new request of another connection. */
     public Operation startedAgainBy(long other) {
         DataRequest run = ((RunAction) action()).toRequest();
         return new Operation(
                 other, sequence, run, keys, arrivedAt, deadline, null, null, null, null);
-    }
-
-    /** Postpones the deadline as far as the sender allows; not at all if the client has set a timeout. */
-    public Operation extendedBy(long nanos) {
-
-        long later = Math.max(deadline, Math.min(deadline + nanos, arrivedAt + queueNanos()));
-        return new Operation(
-                connection,
-                sequence,
-                request,
-                keys,
-                arrivedAt,
-                later,
-                forwarded,
-                localSender,
-                retry,
-                onReply);
     }
 
     /** See {@link Forwarded#queueNanos}. */
@@ -196,21 +207,6 @@ public record Operation(
     public Forwarded headerAt(long now, DurableView views, @Nullable Attempt attempt) {
         return new Forwarded(
                 views.epoch(), deadline - now, queueNanos(), 0, attempt, views.isNewestOfNode());
-    }
-
-    /** Returns the operation as this node executes it for itself. */
-    public Operation sentBy(Peer.ReplyHandler sender, Forwarded header) {
-        return new Operation(
-                connection,
-                sequence,
-                request,
-                keys,
-                arrivedAt,
-                deadline,
-                header,
-                sender,
-                null,
-                onReply);
     }
 
     /** Whether the operation counts as a use of its keys. */

@@ -93,7 +93,7 @@ public final class RequestIds {
         if (newest != null && id.equals(newest.requestId())) {
             return new StoredRequestId(id, newest.version(), resultOf(newest));
         }
-        return slot.sessions().mayHave(id) ? rows.findRequestId(slot.number(), key, id) : null;
+        return slot.sessions().mayHave(id) ? rows.findRequestId(key, id) : null;
     }
 
     /** Returns the row that preserves the id of a record about to be overwritten; null if no retry can arrive. */
@@ -130,8 +130,8 @@ public final class RequestIds {
     }
 
     /** Returns the row with the version that made the request's condition fail; null if there is none. */
-    public @Nullable StoredRequestId findConflictRow(int slot, Key key, RequestId id) {
-        return rows.findRequestId(slot, key, id.ofRefusal());
+    public @Nullable StoredRequestId findConflictRow(Key key, RequestId id) {
+        return rows.findRequestId(key, id.ofRefusal());
     }
 
     /** Builds the reply to a retry from the original result. */
@@ -190,7 +190,7 @@ public final class RequestIds {
      */
     private @Nullable Version conflictingVersion(
             Operation operation, StoredRequestId original, @Nullable Row newest) {
-        StoredRequestId refusal = findConflictRow(operation.slot(), operation.key(), original.id());
+        StoredRequestId refusal = findConflictRow(operation.key(), original.id());
         if (refusal != null) {
             return refusal.version();
         }

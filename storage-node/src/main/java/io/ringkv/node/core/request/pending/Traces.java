@@ -4,8 +4,6 @@ import io.ringkv.node.port.Journal;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.record.Version;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Logs the path of requests that carry a trace id. A search for {@code trace=ID} in the logs of all processes shows the
  * whole path. Other requests are ignored, and no decision depends on this class.
@@ -18,53 +16,39 @@ public final class Traces {
     }
 
     void received(Operation operation) {
-        String trace = traceOf(operation);
-        if (trace != null) {
-            log(trace, operation, operation.isForwarded() ? "received, forwarded" : "received");
-        }
+        log(operation, operation.isForwarded() ? "received, forwarded" : "received", "");
     }
 
     public void forwarded(Operation operation, String node) {
-        String trace = traceOf(operation);
-        if (trace != null) {
-            log(trace, operation, "forwarded to " + node);
-        }
+        log(operation, "forwarded to ", node);
     }
 
     public void assigned(Operation operation, Version version) {
-        String trace = traceOf(operation);
-        if (trace != null) {
-            log(trace, operation, "is version " + version);
-        }
+        log(operation, "is version ", version);
     }
 
     /** @param holders the voters that had the write when the reply was sent */
     public void acknowledged(Operation operation, Iterable<String> holders) {
-        String trace = traceOf(operation);
-        if (trace != null) {
-            log(trace, operation, "acknowledged by " + String.join(", ", holders));
-        }
+        log(operation, "acknowledged by ", String.join(", ", holders));
     }
 
     void replied(Operation operation, Reply reply) {
-        String trace = traceOf(operation);
-        if (trace != null) {
+        if (isTraced(operation)) {
             String code = reply.errorCode();
-            log(trace, operation, "answered " + reply.status() + (code == null ? "" : " " + code));
+            log(operation, "answered " + reply.status(), code == null ? "" : " " + code);
         }
     }
 
     public static boolean isTraced(Operation operation) {
-        return traceOf(operation) != null;
-    }
-
-    private static @Nullable String traceOf(Operation operation) {
-        return operation.request().origin().trace();
+        return operation.request().origin().trace() != null;
     }
 
     /** Logs an event without the key, which may be confidential. The slot suffices to follow the path. */
-    private void log(String trace, Operation operation, String event) {
-        journal.event("trace=" + trace + " " + operation.verb() + " slot=" + operation.slot() + " "
-                + event);
+    private void log(Operation operation, String event, Object detail) {
+        String trace = operation.request().origin().trace();
+        if (trace != null) {
+            journal.event("trace=" + trace + " " + operation.verb() + " slot=" + operation.slot()
+                    + " " + event + detail);
+        }
     }
 }

@@ -1,19 +1,19 @@
 package io.ringkv.node.core.request.retry;
 
+import static io.ringkv.node.core.cluster.peer.WireFields.flag;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.request.model.LastCommits;
-import io.ringkv.protocol.Fields;
 import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Status;
 import io.ringkv.protocol.codec.ProtocolException;
 import io.ringkv.protocol.codec.ReplyDecoder;
 import io.ringkv.protocol.codec.ReplyEncoder;
-import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -33,9 +33,7 @@ import java.util.List;
  */
 public final class BinaryReplies {
 
-    /** Enough for the fields of a common reply. */
-    private static final int HEADER_BYTES = 128;
-
+    private static final int BUFFER_BYTES = 4 << 10;
     private static final String LAST_COMMIT = LastCommits.FIELD;
 
     private static final int TEXT = 1;
@@ -48,24 +46,17 @@ public final class BinaryReplies {
     private static final Limits UNLIMITED =
             Limits.DEFAULT.withValueBytesMax(Limits.BLOCK_BYTES_CEILING);
 
-    private final byte[] header = new byte[HEADER_BYTES];
+    private @Nullable ByteBuf buffer;
     private @Nullable ReplyDecoder text;
 
     /** Returns a new array that has the reply from this position. */
     byte[] encode(Reply reply, int at) {
-        int length = encodeHeader(reply);
-        if (length < 0) {
-            ByteBuf out = Unpooled.buffer(at + (int) reply.blockBytes() + HEADER_BYTES);
-            write(reply, out.writerIndex(at));
-            return ByteBufUtil.getBytes(out);
-        }
-        byte[] block = reply.block();
-        byte[] encoded = new byte[at + length + (block == null ? 0 : block.length)];
-        System.arraycopy(header, 0, encoded, at, length);
-        if (block != null) {
-            System.arraycopy(block, 0, encoded, at + length, block.length);
-        }
-        return encoded;
+        buffer = buffer == null ? Unpooled.buffer(BUFFER_BYTES) : buffer;
+        ByteBuf out = reply.blockBytes() < BUFFER_BYTES
+                ? buffer.clear()
+                : Unpooled.buffer((int) reply.blockBytes() + BUFFER_BYTES);
+        write(reply, out.writeZero(at));
+        return ByteBufUtil.getBytes(out);
     }
 
     Reply decode(byte[] encoded, int at) {
@@ -77,69 +68,34 @@ public final class BinaryReplies {
     }
 
     public void write(Reply reply, ByteBuf out) {
-        int length = encodeHeader(reply);
+        Version version = reply.fields().version("v");
+        Version lastCommit = reply.fields().version(LAST_COMMIT);
+        String acks = reply.field("acks");
         byte[] block = reply.block();
-        if (length < 0) {
-            ReplyEncoder.encode(reply, out.writeByte(TEXT));
-        } else if (block == null) {
-            out.writeBytes(header, 0, length);
-        } else {
-            out.writeBytes(header, 0, length).writeBytes(block);
-        }
-    }
-
-    /** Encodes all that precedes the bytes of the block, and returns its length; -1 if the reply must be sent as text. */
-    private int encodeHeader(Reply reply) {
-        Fields fields = reply.fields();
-        Version version = null;
-        Version lastCommit = null;
-        String acks = null;
-        for (int i = 0; i < fields.size(); i++) {
-            switch (fields.name(i)) {
-                case "v" -> version = fields.version("v");
-                case "acks" -> acks = fields.value(i);
-                default -> lastCommit = fields.version(LAST_COMMIT);
-            }
-        }
-        byte[] block = reply.block();
+        int fields = flag(version != null, HAS_VERSION)
+                | flag(lastCommit != null, HAS_LAST_COMMIT)
+                | flag(acks != null, HAS_ACKS);
         boolean isValue = reply.status() == Status.VALUE;
-        boolean isCommon = (isValue || reply.isOk())
-                && reply.items().isEmpty()
-                && reply.text().isEmpty()
-                && fields.size()
-                        == (version == null ? 0 : 1)
-                                + (lastCommit == null ? 0 : 1)
-                                + (acks == null ? 0 : 1);
-        if (!isCommon) {
-            return -1;
+        if (!isValue && !reply.isOk()
+                || !reply.items().isEmpty()
+                || !reply.text().isEmpty()
+                || reply.fields().size() != Integer.bitCount(fields)) {
+            ReplyEncoder.encode(reply, out.writeByte(TEXT));
+            return;
         }
-        header[0] = (byte) ((isValue ? VALUE : 0)
-                | (version == null ? 0 : HAS_VERSION)
-                | (lastCommit == null ? 0 : HAS_LAST_COMMIT)
-                | (acks == null ? 0 : HAS_ACKS)
-                | (block == null ? 0 : HAS_BLOCK));
-        int at = putIfPresent(lastCommit, putIfPresent(version, 1));
+        out.writeByte(fields | flag(isValue, VALUE) | flag(block != null, HAS_BLOCK));
+        if (version != null) {
+            out.writeLong(version.term()).writeLong(version.sequence());
+        }
+        if (lastCommit != null) {
+            out.writeLong(lastCommit.term()).writeLong(lastCommit.sequence());
+        }
         if (acks != null) {
-            at = putLength(acks.length(), at);
-            for (int i = 0; i < acks.length(); i++) {
-                header[at++] = (byte) acks.charAt(i);
-            }
+            ByteBufUtil.writeAscii(out.writeInt(acks.length()), acks);
         }
-        return block == null ? at : putLength(block.length, at);
-    }
-
-    private int putLength(int length, int at) {
-        Bytes.putInt(header, at, length);
-        return at + Integer.BYTES;
-    }
-
-    private int putIfPresent(@Nullable Version version, int at) {
-        if (version == null) {
-            return at;
+        if (block != null) {
+            WireFields.writeBytes(block, out);
         }
-        Bytes.putLong(header, at, version.term());
-        Bytes.putLong(header, at + Long.BYTES, version.sequence());
-        return at + 2 * Long.BYTES;
     }
 
     public Reply read(ByteBuf in) throws ProtocolException {

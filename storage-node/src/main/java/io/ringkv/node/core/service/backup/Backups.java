@@ -5,15 +5,14 @@ import io.ringkv.model.access.upgrade.OlderBackups;
 import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
-import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.service.turn.Service;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -65,26 +64,23 @@ public final class Backups implements Service {
     public Backups(
             NodeConfig config,
             Network network,
-            DurableView views,
-            Peers peers,
+            ClusterLinks cluster,
             PrimaryRoles roles,
-            RoleTable roleTable,
-            Rows rows,
+            LocalSlots storage,
             RequestPath requests,
-            ClusterClock clock,
             RandomGenerator random,
             Supplier<Catalog> catalog,
             SnapshotListener listener) {
+        this.clock = cluster.clock();
+        this.views = cluster.views();
         this.network = network;
-        this.views = views;
-        this.clock = clock;
         this.random = random;
         this.catalog = catalog;
-        readBarrier =
-                new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
+        readBarrier = new MultiSlotReadBarrier(
+                config.id(), views, roles, storage.roles(), requests.reads);
         participant = new SnapshotParticipant(
-                config, views, roles, rows, requests, readBarrier, snapshots, listener);
-        primaries = new Primaries(config, views, peers, participant::request);
+                config, views, roles, storage.rows(), requests, readBarrier, snapshots, listener);
+        primaries = new Primaries(config, views, cluster.peers(), participant::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {

@@ -65,7 +65,7 @@ final class SnapshotParticipant {
         String id = request.arguments().size() < 3 ? NONE : request.argument(1);
         String step = request.argument(0);
         if (step.equals(BackupSnapshotProtocol.END)) {
-            requests.pauses.end(now, id);
+            requests.pauses.end(id);
             snapshots.release(id);
             listener.aborted(id);
             onReply.accept(Reply.ok());
@@ -159,7 +159,7 @@ final class SnapshotParticipant {
         Reply frozen = (target.isEmpty() ? Reply.ok() : listener.frozen(now, id, atMs, target))
                 .with("held-us", (now - pausedAt) / 1_000);
         readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, frozen, onReply);
-        requests.pauses.end(now, id);
+        requests.pauses.end(id);
     }
 
     /** Returns the indexes of this node's shards that take a snapshot, separated by commas. */

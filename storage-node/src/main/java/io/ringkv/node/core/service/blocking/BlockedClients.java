@@ -13,6 +13,7 @@ import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.execution.serving.DataRequests;
 import io.ringkv.node.core.request.model.LastCommits;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -94,18 +95,17 @@ public final class BlockedClients implements Peers.Listener, StatsSource {
     public BlockedClients(
             NodeConfig config,
             NodePorts ports,
-            DurableView views,
-            Peers peers,
+            ClusterLinks cluster,
             DataRequests data,
             WaitQueues localQueues,
             OwnRequestIds popIds,
             LastCommits commits) {
+        this.peers = cluster.peers();
+        this.views = cluster.views();
         this.commits = commits;
         this.config = config;
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.BLOCKED_CLIENTS);
-        this.views = views;
-        this.peers = peers;
         this.data = data;
         this.localQueues = localQueues;
         this.journal = ports.journal();

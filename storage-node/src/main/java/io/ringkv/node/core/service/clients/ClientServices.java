@@ -7,16 +7,15 @@ import io.ringkv.model.actor.NodesOnly;
 import io.ringkv.model.message.KeyEvents;
 import io.ringkv.model.message.Topic;
 import io.ringkv.model.record.Row;
-import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Handshakes;
 import io.ringkv.node.core.cluster.peer.InboundPeer;
 import io.ringkv.node.core.cluster.peer.Peer;
-import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.pubsub.Broker;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.maintenance.Expiries;
 import io.ringkv.node.core.execution.script.ReadKeys;
 import io.ringkv.node.core.execution.serving.RequestPath;
@@ -69,19 +68,16 @@ public final class ClientServices implements Service, StatsSource {
     public ClientServices(
             NodeConfig config,
             NodePorts ports,
-            DurableView views,
-            Peers peers,
-            Handshakes handshakes,
-            RoleTable roles,
+            ClusterLinks cluster,
+            LocalSlots storage,
             RequestPath requests,
             OperationReplies replies,
-            ClusterClock clock,
-            Broker broker,
             Expiries expiries) {
+        this.broker = cluster.broker();
+        this.handshakes = cluster.handshakes();
+        RoleTable roles = storage.roles();
         this.network = ports.network();
-        this.handshakes = handshakes;
         this.requests = requests;
-        this.broker = broker;
         this.expiries = expiries;
         this.waitQueues = new WaitQueues(
                 config,
@@ -89,14 +85,13 @@ public final class ClientServices implements Service, StatsSource {
                 roles,
                 requests,
                 replies,
-                clock,
+                cluster.clock(),
                 handshakes::isCurrentPeer,
                 this::wakeLocal);
         this.blocked = new BlockedClients(
                 config,
                 ports,
-                views,
-                peers,
+                cluster,
                 requests.data,
                 waitQueues,
                 requests.ownIds,
@@ -104,14 +99,15 @@ public final class ClientServices implements Service, StatsSource {
         this.trackedKeys = new TrackedKeys(
                 network,
                 roles,
-                requests.writes.evaluations::newestRow,
+                storage.rows()::find,
                 ports.memory(),
                 this::invalidateLocal,
                 expiries::expirePromptly);
-        this.caches = new ClientCaches(config, ports, views, peers, trackedKeys);
-        this.fences = new InvalidationFences(peers, caches);
+        this.caches =
+                new ClientCaches(config, ports, cluster.views(), cluster.peers(), trackedKeys);
+        this.fences = new InvalidationFences(cluster.peers(), caches);
         this.pubSub = new PubSubRequests(config, broker, network);
-        this.directory = new ClientDirectory(config, network, peers, blocked);
+        this.directory = new ClientDirectory(config, network, cluster.peers(), blocked);
         replies.sendLocalRepliesTo(blocked::onReply);
         replies.filterScriptReplies(caches::trackScripts);
         replies.onBatchExecuted(this::executed);
@@ -119,9 +115,9 @@ public final class ClientServices implements Service, StatsSource {
         requests.writes.log.onKeyChanged(this::keyChanged);
         requests.writes.internal.onFlush(flushed -> allKeysChanged());
         broker.subscribers().invalidateWith(caches::send);
-        peers.listen(broker);
-        peers.listen(blocked);
-        peers.listen(caches);
+        cluster.peers().listen(broker);
+        cluster.peers().listen(blocked);
+        cluster.peers().listen(caches);
     }
 
     private void wakeLocal(Push push) {

@@ -42,7 +42,7 @@ public final class TrackedKeys {
     @FunctionalInterface
     interface RowSource {
         @Nullable
-        Row newest(int slot, Key key);
+        Row newest(Key key);
     }
 
     private record Readers(int database, Set<Long> connections) {}
@@ -105,7 +105,7 @@ public final class TrackedKeys {
                 isCurrent = ++lookups <= LOOKUPS_MAX
                         && WatchPosition.isUnchanged(
                                 role.slot().watermarks().purged(),
-                                rows.newest(slot, new Key(slot, read.key())),
+                                rows.newest(new Key(slot, read.key())),
                                 read.position());
             }
             if (isCurrent) {

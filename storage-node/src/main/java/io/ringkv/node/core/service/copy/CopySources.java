@@ -6,6 +6,8 @@ import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.execution.serving.WritePauses;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -60,20 +62,18 @@ public final class CopySources implements SnapshotListener {
     public CopySources(
             NodeConfig config,
             MemoryAccount memory,
-            DurableView views,
+            ClusterLinks cluster,
             PrimaryRoles roles,
-            RoleTable table,
-            Rows rows,
-            RequestPath requests,
-            ClusterClock clock) {
+            LocalSlots storage,
+            RequestPath requests) {
+        this.clock = cluster.clock();
+        this.rows = storage.rows();
+        this.table = storage.roles();
+        this.views = cluster.views();
         this.memory = memory;
-        this.views = views;
         this.roles = roles;
-        this.table = table;
-        this.rows = rows;
         this.durability = config.durability();
         this.requests = requests;
-        this.clock = clock;
         readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, table, requests.reads);
     }
 
@@ -127,7 +127,7 @@ public final class CopySources implements SnapshotListener {
         switch (step) {
             case ROUND, PREPARE -> prepare(now, step, request, onReply);
             case UNFOLLOW -> {
-                requests.pauses.end(now, pauseOf(request));
+                requests.pauses.end(pauseOf(request));
                 aborted(id);
                 onReply.accept(Reply.ok());
             }
@@ -186,7 +186,7 @@ public final class CopySources implements SnapshotListener {
         } else if (step == CopyStep.CAPTURE) {
             capture(now, source, request, onReply);
         } else if (step == CopyStep.RESUME) {
-            requests.pauses.end(now, pauseOf(request));
+            requests.pauses.end(pauseOf(request));
             onReply.accept(Reply.ok());
         } else {
             onReply.accept(source.isInRound() ? source.read() : CopySource.INTERRUPTED);
@@ -232,7 +232,7 @@ public final class CopySources implements SnapshotListener {
                 onReply.accept(isAlone ? source.read() : confirmed);
             }
         });
-        requests.pauses.end(now, pauseOf(request));
+        requests.pauses.end(pauseOf(request));
     }
 
     /** Returns the sequence above which a new primary would need the role's tombstones to continue the copies. */

@@ -298,7 +298,7 @@ final class PrimaryFeed {
             Key key = item.getKey();
             Version version = new Version(role.term(), item.getValue());
             if (scope.contains(key.bytes())) {
-                Row row = rows.peek(slot, key);
+                Row row = rows.peek(key);
                 if (row == null) {
                     changes.addDelete(key.bytes(), version);
                 } else if (!row.isFlushed()) {

@@ -7,13 +7,13 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.append.AppendListener;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
@@ -67,15 +67,14 @@ final class PrimaryFeeds implements AppendListener {
             MemoryAccount memory,
             DurableView views,
             PrimaryRoles roles,
-            RoleTable table,
-            Rows rows,
+            LocalSlots storage,
             RequestPath requests) {
+        this.table = storage.roles();
         this.config = config;
         this.memory = memory;
         this.views = views;
         this.roles = roles;
-        this.table = table;
-        this.strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
+        this.strings = new WholeStrings(storage.rows(), config.bounds().limits().valueBytesMax());
         this.requests = requests;
         readBarrier = new MultiSlotReadBarrier(config.id(), views, roles, table, requests.reads);
     }

@@ -2,15 +2,14 @@ package io.ringkv.node.core.service.follow;
 
 import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
-import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.turn.Service;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.OptionKind;
@@ -72,18 +71,15 @@ public final class Subscriptions implements Service {
     public Subscriptions(
             NodeConfig config,
             NodePorts ports,
-            DurableView views,
-            Peers peers,
+            ClusterLinks cluster,
             PrimaryRoles roles,
-            RoleTable roleTable,
-            Rows rows,
+            LocalSlots storage,
             RequestPath requests) {
+        this.views = cluster.views();
         this.network = ports.network();
-        this.views = views;
         this.random = ports.random();
-        primaryFeeds =
-                new PrimaryFeeds(config, ports.memory(), views, roles, roleTable, rows, requests);
-        primaries = new Primaries(config, views, peers, primaryFeeds::request);
+        primaryFeeds = new PrimaryFeeds(config, ports.memory(), views, roles, storage, requests);
+        primaries = new Primaries(config, views, cluster.peers(), primaryFeeds::request);
     }
 
     public void request(long now, long connection, long sequence, Request request) {

@@ -73,16 +73,16 @@ final class IndexFeed {
         this.inFlight = context.memory.reservation(Purpose.INDEXES);
     }
 
-    void changed(int slot, Key key) {
-        add(context.ownSlots().contains(slot) ? own : replicated, slot, key);
+    void changed(Key key) {
+        add(context.ownSlots().contains(key.slot()) ? own : replicated, key);
         if (backlog() >= BATCH_KEYS_MIN) {
             onWork.run();
         }
     }
 
-    private void add(PendingKeys keys, int slot, Key key) {
-        if (!keys.tryAdd(slot, key)) {
-            reconcile(slot, slot + 1);
+    private void add(PendingKeys keys, Key key) {
+        if (!keys.tryAdd(key)) {
+            reconcile(key.slot(), key.slot() + 1);
         }
     }
 
@@ -209,7 +209,7 @@ final class IndexFeed {
         TurnBudget budget = new TurnBudget(bytes -> {});
         int count = 0;
         for (; count < countMax && !budget.isUsedUp(); count++) {
-            keys.takeFirst((key, slot) -> read(slot, key, nowMs, budget));
+            read(keys.takeFirst(), nowMs, budget);
         }
         return count;
     }
@@ -226,24 +226,26 @@ final class IndexFeed {
         if (running != null) {
             TurnBudget budget = new TurnBudget(bytes -> {});
             long bytesBefore = batchBytes;
-            running.step(budget, (key, slot) -> read(slot, key, nowMs, budget));
+            running.step(budget, key -> read(key, nowMs, budget));
             context.countBackfilled(batchBytes - bytesBefore);
             hasGrownWithoutRoom = batchBytes > bytesBefore && !context.mayBackfill();
             reconciliation = running.isDone() ? null : running;
         }
     }
 
-    private void read(int slot, Key key, long nowMs, TurnBudget budget) {
+    private void read(Key key, long nowMs, TurnBudget budget) {
         StoredDocuments documents = context.documents;
-        Row row = documents.find(schema, slot, key, false);
+        Row row = documents.find(schema, key, false);
         budget.countRow(row);
-        if (row != null && !documents.isReadable(slot, row)) {
-            add(unreadable, slot, key);
+        if (row != null && !documents.isReadable(key.slot(), row)) {
+            add(unreadable, key);
             return;
         }
         Source source = row == null
                 ? null
-                : documents.open(schema, slot, row, nowMs, budget).toSource(key.bytes(), slot);
+                : documents
+                        .open(schema, key.slot(), row, nowMs, budget)
+                        .toSource(key.bytes(), key.slot());
         batch.add(new IndexWorker.Change(key.bytes(), source));
         batchBytes += source == null ? key.bytes().length : source.bytes();
     }

@@ -160,9 +160,9 @@ public final class LocalIndex {
     }
 
     /** Has the key read again. */
-    public void changed(int slot, Key key) {
+    public void changed(Key key) {
         if (feed != null) {
-            feed.changed(slot, key);
+            feed.changed(key);
         }
     }
 

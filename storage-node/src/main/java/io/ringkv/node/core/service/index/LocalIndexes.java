@@ -9,7 +9,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
-import io.ringkv.node.core.execution.serving.SlotRequests;
+import io.ringkv.node.core.execution.serving.WritePauses;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.Key;
@@ -32,7 +32,7 @@ public final class LocalIndexes implements StatsSource {
     private final String self;
     private final IndexContext context;
     private final DurableView views;
-    private final SlotRequests slotRequests;
+    private final WritePauses pauses;
     private final Map<Long, LocalIndex> byRevision = new TreeMap<>();
     private final Set<LocalIndex> withWork = new LinkedHashSet<>();
     private final Set<LocalIndex> lagging = new LinkedHashSet<>();
@@ -44,11 +44,11 @@ public final class LocalIndexes implements StatsSource {
             StoredDocuments documents,
             DurableView views,
             ClusterClock clock,
-            SlotRequests slotRequests) {
+            WritePauses pauses) {
         this.self = config.id();
         this.context = new IndexContext(ports, documents, clock);
         this.views = views;
-        this.slotRequests = slotRequests;
+        this.pauses = pauses;
     }
 
     public @Nullable LocalIndex find(long revision) {
@@ -88,13 +88,13 @@ public final class LocalIndexes implements StatsSource {
         viewAdopted();
     }
 
-    private void changed(Key key, int slot) {
-        if (slot >= Slots.COUNT || PageKeys.isReserved(key.bytes())) {
+    private void changed(Key key) {
+        if (key.slot() >= Slots.COUNT || PageKeys.isReserved(key.bytes())) {
             return;
         }
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i).schema().covers(key.bytes())) {
-                all.get(i).changed(slot, key);
+                all.get(i).changed(key);
             }
         }
     }
@@ -155,10 +155,7 @@ public final class LocalIndexes implements StatsSource {
         if (!lagging.remove(index)) {
             lagging.add(index);
         }
-        slotRequests.throttleWrites(lagging.isEmpty() ? null : this::mustWait);
-        if (wasLagging) {
-            slotRequests.retryWaiting(now);
-        }
+        pauses.throttle(lagging.isEmpty() ? null : this::mustWait);
     }
 
     public void tick(long now) {

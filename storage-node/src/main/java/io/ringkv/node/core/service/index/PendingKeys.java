@@ -6,16 +6,15 @@ import io.ringkv.model.memory.Reservation;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.view.SlotSet;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.function.ObjIntConsumer;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /** The keys whose documents an index must get again, each once, in the order of their first change. */
 final class PendingKeys {
     private static final int KEY_BYTES = 120;
     private static final int KEYS_MAX = 1 << 18;
 
-    private final Map<Key, Integer> slotsByKey = new LinkedHashMap<>();
+    private final Set<Key> keys = new LinkedHashSet<>();
     private final Reservation memory;
     private long added;
 
@@ -24,7 +23,7 @@ final class PendingKeys {
     }
 
     int size() {
-        return slotsByKey.size();
+        return keys.size();
     }
 
     /** Returns a number for {@link #hasTaken}. */
@@ -38,15 +37,15 @@ final class PendingKeys {
     }
 
     /** Returns false if there is no space for the key. */
-    boolean tryAdd(int slot, Key key) {
+    boolean tryAdd(Key key) {
         if (size() < KEYS_MAX && memory.fits(bytesOf(key))) {
-            add(slot, key);
+            add(key);
         }
-        return slotsByKey.containsKey(key);
+        return keys.contains(key);
     }
 
-    void add(int slot, Key key) {
-        if (slotsByKey.put(key, slot) == null) {
+    void add(Key key) {
+        if (keys.add(key)) {
             added++;
             memory.add(bytesOf(key));
         }
@@ -56,34 +55,31 @@ final class PendingKeys {
         return (long) KEY_BYTES + key.bytes().length;
     }
 
-    /** Removes the oldest key, and passes it on with its slot. */
-    void takeFirst(ObjIntConsumer<Key> action) {
-        Map.Entry<Key, Integer> first = slotsByKey.entrySet().iterator().next();
-        Key key = first.getKey();
-        int slot = first.getValue();
-        slotsByKey.remove(key);
+    Key takeFirst() {
+        Key key = keys.iterator().next();
+        keys.remove(key);
         memory.release(bytesOf(key));
-        action.accept(key, slot);
+        return key;
     }
 
     boolean hasKeyIn(SlotSet slots) {
-        return !slotsByKey.isEmpty() && slotsByKey.values().stream().anyMatch(slots::contains);
+        return !keys.isEmpty() && keys.stream().anyMatch(key -> slots.contains(key.slot()));
     }
 
     /** Invalidates the marks of this queue. */
     void moveTo(PendingKeys target, SlotSet slots) {
-        slotsByKey.entrySet().removeIf(entry -> {
-            boolean moves = slots.contains(entry.getValue());
+        keys.removeIf(key -> {
+            boolean moves = slots.contains(key.slot());
             if (moves) {
-                memory.release(bytesOf(entry.getKey()));
-                target.add(entry.getValue(), entry.getKey());
+                memory.release(bytesOf(key));
+                target.add(key);
             }
             return moves;
         });
     }
 
     void clear() {
-        slotsByKey.clear();
+        keys.clear();
         memory.releaseAll();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.ObjIntConsumer;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -112,8 +112,8 @@ final class Reconciliation {
         return new IndexedKeys(new ArrayDeque<>(keys), end);
     }
 
-    /** Passes on some of the differing keys, with their slots. */
-    void step(TurnBudget budget, ObjIntConsumer<Key> onDifference) {
+    /** Passes on some of the differing keys. */
+    void step(TurnBudget budget, Consumer<Key> onDifference) {
         IndexedKeys indexed = page;
         if (indexed == null) {
             return;
@@ -131,7 +131,7 @@ final class Reconciliation {
                 }
                 if (order > 0) {
                     KeyVersion gone = indexed.keys.remove();
-                    onDifference.accept(new Key(gone.slot(), gone.key()), gone.slot());
+                    onDifference.accept(new Key(gone.slot(), gone.key()));
                 } else {
                     compare(
                             listed,
@@ -155,7 +155,7 @@ final class Reconciliation {
             KeyCursor listed,
             @Nullable Version indexed,
             TurnBudget budget,
-            ObjIntConsumer<Key> onDifference) {
+            Consumer<Key> onDifference) {
         int slot = listed.slot();
         byte[] bytes = listed.key();
         from = Arrays.copyOf(bytes, bytes.length + 1);
@@ -164,8 +164,8 @@ final class Reconciliation {
         if (slots.contains(slot)) {
             Key key = new Key(slot, bytes);
             budget.countRow(null);
-            if (!Objects.equals(indexed, documents.versionOf(schema, slot, key))) {
-                onDifference.accept(key, slot);
+            if (!Objects.equals(indexed, documents.versionOf(schema, key))) {
+                onDifference.accept(key);
             }
         }
     }

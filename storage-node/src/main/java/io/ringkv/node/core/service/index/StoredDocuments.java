@@ -24,15 +24,15 @@ import java.util.stream.IntStream;
 /** Reads this node's keys as documents, between operations. */
 public record StoredDocuments(Rows rows, SlotTable slots, MemoryBudget memory) {
     /** Returns null unless the key holds a document of the schema. */
-    public @Nullable Row find(Schema schema, int slot, Key key, boolean caches) {
-        Row row = caches ? rows.find(slot, key) : rows.peek(slot, key);
+    public @Nullable Row find(Schema schema, Key key, boolean caches) {
+        Row row = caches ? rows.find(key) : rows.peek(key);
         return row != null && StoredDocument.isIndexed(schema, row) ? row : null;
     }
 
     /** Returns null unless the key holds a document of the schema. */
     @Nullable
-    Version versionOf(Schema schema, int slot, Key key) {
-        Row row = rows.peekWithoutValue(slot, key);
+    Version versionOf(Schema schema, Key key) {
+        Row row = rows.peekWithoutValue(key);
         return row != null && StoredDocument.isIndexed(schema, row) ? row.version() : null;
     }
 
@@ -48,7 +48,7 @@ public record StoredDocuments(Rows rows, SlotTable slots, MemoryBudget memory) {
         PageReader pages = new PageReader() {
             @Override
             public @Nullable Page read(PageId id) {
-                return Page.of(rows.peek(slot, new Key(slot, id.rowKey(slot))));
+                return Page.of(rows.peek(new Key(slot, id.rowKey(slot))));
             }
 
             @Override

@@ -3,6 +3,7 @@ package io.ringkv.node.core.service.scan;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -35,14 +36,9 @@ final class KeySamples {
     private final @Nullable ExpirySample[] lastExpiries = new ExpirySample[Slots.DATABASES];
     private int rowsLeft;
 
-    KeySamples(
-            Rows rows,
-            RoleTable roles,
-            KeyLists lists,
-            ClusterClock clock,
-            RandomGenerator random) {
-        this.rows = rows;
-        this.roles = roles;
+    KeySamples(LocalSlots storage, KeyLists lists, ClusterClock clock, RandomGenerator random) {
+        this.roles = storage.roles();
+        this.rows = storage.rows();
         this.lists = lists;
         this.clock = clock;
         this.random = random;
@@ -104,7 +100,7 @@ final class KeySamples {
                 }
                 while (!keys.isEmpty()) {
                     byte[] key = keys.remove(random.nextInt(keys.size()));
-                    if (isLive(rows.peekWithoutValue(slot, new Key(slot, key)), nowMs)) {
+                    if (isLive(rows.peekWithoutValue(new Key(slot, key)), nowMs)) {
                         return key;
                     }
                 }
@@ -126,7 +122,7 @@ final class KeySamples {
         try (KeyCursor keys = lists.open(Slots.databaseOf(slot), from, false)) {
             for (int i = 0; i < rowsMax && keys.next(); i++) {
                 byte[] key = keys.key();
-                if (isLive(rows.peekWithoutValue(slot, new Key(slot, key)), nowMs)) {
+                if (isLive(rows.peekWithoutValue(new Key(slot, key)), nowMs)) {
                     return key;
                 }
             }

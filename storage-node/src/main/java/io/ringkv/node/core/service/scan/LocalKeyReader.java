@@ -89,7 +89,7 @@ final class LocalKeyReader {
             if (candidate.needsRow) {
                 int slot = candidate.role.slotNumber();
                 Key key = new Key(slot, candidate.key);
-                Row row = query.values() ? rows.peek(slot, key) : rows.peekWithoutValue(slot, key);
+                Row row = query.values() ? rows.peek(key) : rows.peekWithoutValue(key);
                 if (row == null || !row.holdsKey()) {
                     continue;
                 }

@@ -3,6 +3,7 @@ package io.ringkv.node.core.service.scan;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
@@ -42,20 +43,19 @@ final class LocalScanHandler {
     LocalScanHandler(
             DurableView views,
             PrimaryRoles roles,
-            RoleTable roleTable,
-            SlotTotals totals,
+            LocalSlots storage,
             LocalKeyReader keys,
             KeySamples samples,
             MultiSlotReadBarrier readBarrier,
             SyncWaits syncWaits,
             RequestPath requests,
             CursorNumbers cursorNumbers) {
+        this.totals = storage.totals();
+        this.roleTable = storage.roles();
         this.cursorNumbers = cursorNumbers;
         this.syncWaits = syncWaits;
         this.views = views;
         this.roles = roles;
-        this.roleTable = roleTable;
-        this.totals = totals;
         this.keys = keys;
         this.samples = samples;
         this.readBarrier = readBarrier;
@@ -91,7 +91,7 @@ final class LocalScanHandler {
                             .with("epoch", views.epoch()));
             return;
         }
-        Reply refusal = request.verb() == Verb.DELETE_ALL && requests.slots.writesHeld()
+        Reply refusal = request.verb() == Verb.DELETE_ALL && requests.pauses.holdsAllWrites()
                 ? Reply.error(ErrorCode.UNAVAILABLE, "writes are paused for a snapshot; try again")
                 : readBarrier.refusal();
         if (refusal != null) {

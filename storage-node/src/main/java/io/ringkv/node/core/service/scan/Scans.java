@@ -5,22 +5,17 @@ import io.ringkv.model.actor.Network;
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
 import io.ringkv.model.request.ScanRequest;
-import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
-import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.turn.Service;
-import io.ringkv.node.core.storage.rows.DurableEffects;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.KeyLists;
-import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
@@ -63,31 +58,28 @@ public final class Scans implements Service {
     public Scans(
             NodeConfig config,
             NodePorts ports,
-            DurableView views,
-            Peers peers,
+            ClusterLinks cluster,
             PrimaryRoles roles,
-            RoleTable roleTable,
-            SlotTotals totals,
-            Rows rows,
-            DurableEffects durableEffects,
-            RequestPath requests,
-            ClusterClock clock) {
+            LocalSlots storage,
+            RequestPath requests) {
         this.config = config;
         this.random = ports.random();
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.SCANS);
-        readBarrier =
-                new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
-        WholeStrings strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
+        readBarrier = new MultiSlotReadBarrier(
+                config.id(), cluster.views(), roles, storage.roles(), requests.reads);
+        WholeStrings strings =
+                new WholeStrings(storage.rows(), config.bounds().limits().valueBytesMax());
         KeyLists lists = requests.writes.keyLists;
-        LocalKeyReader keys = new LocalKeyReader(roleTable, lists, strings, requests.writes, clock);
-        KeySamples samples = new KeySamples(rows, roleTable, lists, clock, this.random);
-        syncWaits = new SyncWaits(durableEffects, peers, config.bounds().hasStoreInMemory());
+        LocalKeyReader keys = new LocalKeyReader(
+                storage.roles(), lists, strings, requests.writes, cluster.clock());
+        KeySamples samples = new KeySamples(storage, lists, cluster.clock(), this.random);
+        syncWaits = new SyncWaits(
+                storage.durableEffects(), cluster.peers(), config.bounds().hasStoreInMemory());
         local = new LocalScanHandler(
-                views,
+                cluster.views(),
                 roles,
-                roleTable,
-                totals,
+                storage,
                 keys,
                 samples,
                 readBarrier,
@@ -96,8 +88,8 @@ public final class Scans implements Service {
                 cursorNumbers);
         primaries = new Primaries(
                 config,
-                views,
-                peers,
+                cluster.views(),
+                cluster.peers(),
                 (now, part, onReply) -> local.request(now, ScanRequest.of(part), onReply));
     }
 

@@ -105,7 +105,7 @@ final class HitLoader {
     private Progress load(Hit hit, TurnBudget budget) {
         Schema schema = plan.ranking().schema();
         KeyVersion id = hit.id();
-        Row row = context.documents().find(schema, id.slot(), new Key(id.slot(), id.key()), true);
+        Row row = context.documents().find(schema, new Key(id.slot(), id.key()), true);
         budget.countRow(row);
         boolean isUnchanged = row != null
                 && (row.version().equals(id.version())

@@ -151,7 +151,7 @@ abstract class SearchPart {
     }
 
     private void reindex(List<KeyVersion> keys) {
-        keys.forEach(id -> index.changed(id.slot(), new Key(id.slot(), id.key())));
+        keys.forEach(id -> index.changed(new Key(id.slot(), id.key())));
         awaitIndex();
     }
 

@@ -6,12 +6,10 @@ import io.ringkv.model.index.IndexChange;
 import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.model.index.Indexes;
 import io.ringkv.node.core.cluster.coordinator.CatalogSync;
-import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.cluster.peer.DurableView;
-import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.service.index.LocalIndex;
@@ -57,22 +55,20 @@ public final class Searches implements Service, StatsSource {
     public Searches(
             NodeConfig config,
             NodePorts ports,
-            DurableView views,
-            Peers peers,
+            ClusterLinks cluster,
             RoleTable roles,
-            ClusterClock clock,
             RequestPath requests,
             MultiSlotReadBarrier barrier,
             StoredDocuments documents) {
-        LocalIndexes indexes =
-                new LocalIndexes(config, ports, documents, views, clock, requests.slots);
+        LocalIndexes indexes = new LocalIndexes(
+                config, ports, documents, cluster.views(), cluster.clock(), requests.pauses);
         context = new SearchContext(
                 config,
                 ports,
-                views,
-                peers,
+                cluster.views(),
+                cluster.peers(),
                 roles,
-                clock,
+                cluster.clock(),
                 requests,
                 barrier,
                 documents,
@@ -80,7 +76,7 @@ public final class Searches implements Service, StatsSource {
                 new Workers(ports.search()));
         parts = new SearchParts(context);
         cursors = new Cursors(context);
-        primaries = new Primaries(config, views, peers, this::fromNode);
+        primaries = new Primaries(config, cluster.views(), cluster.peers(), this::fromNode);
     }
 
     public LocalIndexes indexes() {

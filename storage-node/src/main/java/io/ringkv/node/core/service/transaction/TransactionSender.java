@@ -8,6 +8,7 @@ import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.execution.serving.SlotRequests;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -139,17 +140,15 @@ final class TransactionSender implements Peers.Listener {
 
     TransactionSender(
             NodeConfig config,
-            DurableView views,
-            Peers peers,
-            FrameSender frames,
+            ClusterLinks cluster,
             RequestPath requests,
             OperationReplies replies,
             FullReplication fullReplication,
             TransactionManager localManager) {
+        this.frames = cluster.frames();
+        this.peers = cluster.peers();
+        this.views = cluster.views();
         this.config = config;
-        this.views = views;
-        this.peers = peers;
-        this.frames = frames;
         this.slotRequests = requests.slots;
         this.requestIds = requests.writes.requestIds;
         this.ownIds = requests.ownIds;

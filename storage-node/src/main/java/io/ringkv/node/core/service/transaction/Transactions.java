@@ -2,19 +2,16 @@ package io.ringkv.node.core.service.transaction;
 
 import io.ringkv.model.actor.Network;
 import io.ringkv.model.actor.NodesOnly;
-import io.ringkv.node.core.cluster.peer.ClusterClock;
-import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Handshakes;
-import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
 import io.ringkv.node.core.config.StatsSource;
+import io.ringkv.node.core.execution.context.ClusterLinks;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.script.CommandEngine;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.execution.serving.TransactionRoute;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.replication.primary.RoleTable;
-import io.ringkv.node.core.request.forward.FrameSender;
 import io.ringkv.node.core.request.model.Forwarded;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -32,9 +29,6 @@ import io.ringkv.node.core.service.transaction.participant.SlotLocks;
 import io.ringkv.node.core.service.transaction.participant.TransactionLog;
 import io.ringkv.node.core.service.transaction.wire.Step;
 import io.ringkv.node.core.service.turn.Service;
-import io.ringkv.node.core.storage.rows.AccessTimes;
-import io.ringkv.node.core.storage.rows.DurableEffects;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 
@@ -57,28 +51,22 @@ public final class Transactions implements TransactionRoute, Service, StatsSourc
     public Transactions(
             NodeConfig config,
             NodePorts ports,
-            DurableView views,
-            Peers peers,
-            FrameSender frames,
-            Handshakes handshakes,
-            RoleTable roles,
-            Rows rows,
-            DurableEffects durableEffects,
-            AccessTimes accessTimes,
+            ClusterLinks cluster,
+            LocalSlots storage,
             RequestPath requests,
             Scans scans,
-            OperationReplies replies,
-            ClusterClock clock) {
+            OperationReplies replies) {
+        this.handshakes = cluster.handshakes();
         this.network = ports.network();
-        this.handshakes = handshakes;
         this.replies = replies;
-        this.durableWrites = new DurableWrites(durableEffects, peers);
-        this.locks = new SlotLocks(roles, rows, requests, config.bounds());
-        this.participant =
-                new Participant(roles, rows, requests, locks, durableWrites, accessTimes);
-        TransactionLog log = new TransactionLog(roles, rows, requests.writes, durableWrites);
-        this.outcomes = new OutcomeQueries(config, views, peers, locks, log);
-        Participants participants = new Participants(config, views, peers, participant);
+        this.durableWrites = new DurableWrites(storage.durableEffects(), cluster.peers());
+        this.locks = new SlotLocks(storage.roles(), storage.rows(), requests, config.bounds());
+        this.participant = new Participant(storage, requests, locks, durableWrites);
+        TransactionLog log =
+                new TransactionLog(storage.roles(), storage.rows(), requests.writes, durableWrites);
+        this.outcomes = new OutcomeQueries(config, cluster, locks, log);
+        Participants participants =
+                new Participants(config, cluster.views(), cluster.peers(), participant);
         this.manager = new TransactionManager(
                 new ManagerServices(
                         config,
@@ -87,7 +75,11 @@ public final class Transactions implements TransactionRoute, Service, StatsSourc
                         participants,
                         new RowFetcher(participants, requests.writes.requestIds),
                         new OnePhaseCommit(
-                                views, roles, requests.writes, durableEffects, participant),
+                                cluster.views(),
+                                storage.roles(),
+                                requests.writes,
+                                storage.durableEffects(),
+                                participant),
                         scans,
                         requests.writes.background,
                         ports.memory(),
@@ -95,20 +87,18 @@ public final class Transactions implements TransactionRoute, Service, StatsSourc
                                 config.bounds(), ports.memory(), requests.writes.libraries),
                         requests.writes.engine.scripts(),
                         requests.writes.messages,
-                        views,
-                        peers,
-                        clock),
+                        cluster.views(),
+                        cluster.peers(),
+                        cluster.clock()),
                 this::isGone);
         this.sender = new TransactionSender(
                 config,
-                views,
-                peers,
-                frames,
+                cluster,
                 requests,
                 replies,
-                new FullReplication(views, scans),
+                new FullReplication(cluster.views(), scans),
                 manager);
-        peers.listen(sender);
+        cluster.peers().listen(sender);
         requests.slots.sendTransactionsTo(this);
     }
 

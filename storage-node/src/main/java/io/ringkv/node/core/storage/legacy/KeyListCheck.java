@@ -24,12 +24,12 @@ public final class KeyListCheck {
     }
 
     /** Notes a key that has a value. */
-    public void expect(int slot, Key key) {
-        expectedChecksum += checksumOf(slot, key);
+    public void expect(Key key) {
+        expectedChecksum += checksumOf(key);
     }
 
-    private static long checksumOf(int slot, Key key) {
-        return key.hash() * (2L * slot + 1);
+    private static long checksumOf(Key key) {
+        return key.hash() * (2L * key.slot() + 1);
     }
 
     /** Call this method after {@link #expect} for each key with a value. */
@@ -38,7 +38,7 @@ public final class KeyListCheck {
         for (int database = 0; database < Slots.DATABASES; database++) {
             try (KeyCursor keys = store.scanKeyList(database, null, false)) {
                 while (keys.next()) {
-                    listed += checksumOf(keys.slot(), new Key(keys.slot(), keys.key()));
+                    listed += checksumOf(new Key(keys.slot(), keys.key()));
                 }
             }
         }

@@ -130,25 +130,22 @@ public final class AccessTimes {
     }
 
     /** Returns the time of the last access, in internal units that are only good for comparisons. */
-    public long of(long now, int slot, Key key) {
+    public long of(long now, Key key) {
         int entry = entries[bucket(key)];
-        long since = becamePrimaryAt[slot] >> UNIT_SHIFT;
+        long since = becamePrimaryAt[key.slot()] >> UNIT_SHIFT;
         return entry == 0 ? since : Math.max(since, timeOf(now, entry));
     }
 
     /** Returns the key's counter, from 0 to 255; -1 unless the policy is LFU. */
-    public int frequency(long now, int slot, Key key) {
+    public int frequency(long now, Key key) {
         int entry = entries[bucket(key)];
         return countsAccesses
-                ? decayed(
-                        now,
-                        entry == 0 ? COUNTER_OF_NEW_KEY : entry & COUNTER_MAX,
-                        of(now, slot, key))
+                ? decayed(now, entry == 0 ? COUNTER_OF_NEW_KEY : entry & COUNTER_MAX, of(now, key))
                 : -1;
     }
 
-    public KeyUsage usageOf(long now, int slot, Key key) {
-        return new KeyUsage(millisSince(now, of(now, slot, key)), frequency(now, slot, key));
+    public KeyUsage usageOf(long now, Key key) {
+        return new KeyUsage(millisSince(now, of(now, key)), frequency(now, key));
     }
 
     /** Returns how long ago a time of {@link #of} was. */

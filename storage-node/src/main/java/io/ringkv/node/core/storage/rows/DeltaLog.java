@@ -18,7 +18,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /**
@@ -128,8 +128,7 @@ final class DeltaLog {
     }
 
     /** Returns false if the whole row must be written instead. */
-    boolean tryAppend(
-            StoreBatch batch, int slot, Key key, Row row, byte[] delta, @Nullable HotPage page) {
+    boolean tryAppend(StoreBatch batch, Key key, Row row, byte[] delta, @Nullable HotPage page) {
         int bucket = isFull
                 ? DeltaIndex.NO_BUCKET
                 : findOrAdd(key, page == null ? DeltaBlocks.NONE : page.newestDelta);
@@ -137,7 +136,7 @@ final class DeltaLog {
         if (bucket == DeltaIndex.NO_BUCKET || index.chainBytes(bucket) + size > row.length()) {
             return false;
         }
-        extendChain(bucket, blocks.append(batch, slot, key.bytes(), delta));
+        extendChain(bucket, blocks.append(batch, key.slot(), key.bytes(), delta));
         if (page != null) {
             page.newestDelta = index.newest(bucket);
         }
@@ -146,12 +145,12 @@ final class DeltaLog {
     }
 
     /** Call this method for each row that the batch writes whole, or deletes. */
-    void endChain(StoreBatch batch, int slot, Key key) {
-        int bucket = hasChains(slot) ? index.find(key) : DeltaIndex.NO_BUCKET;
+    void endChain(StoreBatch batch, Key key) {
+        int bucket = hasChains(key.slot()) ? index.find(key) : DeltaIndex.NO_BUCKET;
         long newest = index.newest(bucket);
         if (newest != DeltaBlocks.NONE) {
-            views.forEach(view -> view.keep(slot, key, newest));
-            blocks.append(batch, slot, key.bytes(), NO_DELTA);
+            views.forEach(view -> view.keep(key, newest));
+            blocks.append(batch, key.slot(), key.bytes(), NO_DELTA);
             removeChain(bucket);
         }
     }
@@ -195,7 +194,7 @@ final class DeltaLog {
      *
      * @param cached returns the current row of a key, or null
      */
-    void shrink(StoreBatch batch, BiFunction<Integer, Key, @Nullable Row> cached) {
+    void shrink(StoreBatch batch, Function<Key, @Nullable Row> cached) {
         blocks.dropOldest(batch, entry -> {
             if (blocks.hasDelta(entry) && blocks.previous(entry) == DeltaBlocks.NONE) {
                 writeBackIfFirst(batch, entry, cached);
@@ -204,7 +203,7 @@ final class DeltaLog {
     }
 
     private void writeBackIfFirst(
-            StoreBatch batch, long entry, BiFunction<Integer, Key, @Nullable Row> cached) {
+            StoreBatch batch, long entry, Function<Key, @Nullable Row> cached) {
         Key key = blocks.key(entry);
         long first = index.newest(index.find(key));
         while (first > entry && blocks.previous(first) != DeltaBlocks.NONE) {
@@ -213,19 +212,18 @@ final class DeltaLog {
         if (first != entry) {
             return;
         }
-        int slot = blocks.slot(entry);
-        Row known = cached.apply(slot, key);
-        byte[] row = known == null ? read(slot, key) : known.bytes();
+        Row known = cached.apply(key);
+        byte[] row = known == null ? read(key) : known.bytes();
         if (row != null) {
-            batch.put(RowSpace.DATA, slot, key.bytes(), row);
+            batch.put(RowSpace.DATA, key.slot(), key.bytes(), row);
         }
-        endChain(batch, slot, key);
+        endChain(batch, key);
     }
 
     /** Returns the key's current row, without verifying its checksum. */
-    byte @Nullable [] read(int slot, Key key) {
-        byte[] stored = store.get(RowSpace.DATA, slot, key.bytes());
-        return stored == null || !hasChains(slot)
+    byte @Nullable [] read(Key key) {
+        byte[] stored = store.get(RowSpace.DATA, key.slot(), key.bytes());
+        return stored == null || !hasChains(key.slot())
                 ? stored
                 : apply(stored, deltasBefore(Long.MAX_VALUE, index.newest(index.find(key))));
     }
@@ -273,8 +271,8 @@ final class DeltaLog {
             this.slots = slots;
         }
 
-        private void keep(int slot, Key key, long newest) {
-            List<byte[]> deltas = slots.test(slot) ? deltasBefore(end, newest) : List.of();
+        private void keep(Key key, long newest) {
+            List<byte[]> deltas = slots.test(key.slot()) ? deltasBefore(end, newest) : List.of();
             if (!deltas.isEmpty()) {
                 kept.put(key, deltas);
                 keptMemory.add(KEPT_CHAIN_BYTES

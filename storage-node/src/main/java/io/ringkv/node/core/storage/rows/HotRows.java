@@ -75,19 +75,19 @@ final class HotRows {
     }
 
     @Nullable
-    Row find(int slot, Key key) {
-        Entry entry = entryOf(slot, key);
+    Row find(Key key) {
+        Entry entry = entryOf(key);
         return entry == null ? null : entry.page == null ? entry.row : entry.page.row();
     }
 
     @Nullable
-    HotPage findPage(int slot, Key key) {
-        Entry entry = entryOf(slot, key);
+    HotPage findPage(Key key) {
+        Entry entry = entryOf(key);
         return entry == null ? null : entry.page;
     }
 
-    private @Nullable Entry entryOf(int slot, Key key) {
-        for (Entry entry = slots.get(slot) ? table[bucketOf(key)] : null;
+    private @Nullable Entry entryOf(Key key) {
+        for (Entry entry = slots.get(key.slot()) ? table[bucketOf(key)] : null;
                 entry != null;
                 entry = entry.next) {
             if (entry.key.equals(key)) {
@@ -106,32 +106,32 @@ final class HotRows {
      *
      * @param keepsFlatValue false if the reader copies the whole value anyway
      */
-    void offer(int slot, Key key, Row row, boolean keepsFlatValue) {
+    void offer(Key key, Row row, boolean keepsFlatValue) {
         boolean isWanted = isLargeHead(row)
                 || keepsFlatValue && row.length() >= FLAT_BYTES_MIN && !row.isPage();
         if (isWanted && admits(bytesOf(key, row))) {
-            add(slot, key, row, null);
+            add(key, row, null);
         }
     }
 
     /** Like {@link #offer}, for a page of a tree. Returns null if it is not kept. */
     @Nullable
-    HotPage offerPage(int slot, Key key, Row row) {
+    HotPage offerPage(Key key, Row row) {
         if (!admits(bytesOf(key, row))) {
             return null;
         }
         HotPage page = new HotPage(row);
-        add(slot, key, null, page);
+        add(key, null, page);
         return page;
     }
 
     /** Returns the page that a new row replaces; null unless it is here. */
     @Nullable
-    HotPage replacedBy(int slot, Key key, Row row) {
+    HotPage replacedBy(Key key, Row row) {
         if (CachedPage.replacedBy(row) instanceof HotPage original) {
             return original;
         }
-        return row.isPage() ? findPage(slot, key) : null;
+        return row.isPage() ? findPage(key) : null;
     }
 
     /**
@@ -159,8 +159,8 @@ final class HotRows {
         return fits(bytes);
     }
 
-    private void add(int slot, Key key, @Nullable Row row, @Nullable HotPage page) {
-        slots.set(slot);
+    private void add(Key key, @Nullable Row row, @Nullable HotPage page) {
+        slots.set(key.slot());
         memory.add(link(key, row, page).bytes());
         if (++count > table.length / 2) {
             grow();
@@ -200,8 +200,8 @@ final class HotRows {
     }
 
     /** Call this method whenever the key's row changes, unless it is {@linkplain #tryUpdate updated}. */
-    void remove(int slot, Key key) {
-        if (entryOf(slot, key) != null) {
+    void remove(Key key) {
+        if (entryOf(key) != null) {
             unlink(key);
         }
     }

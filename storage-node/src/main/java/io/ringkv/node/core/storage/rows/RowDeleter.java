@@ -57,7 +57,7 @@ public final class RowDeleter {
         rows.batch(slot).delete(space, slot, key);
         if (space == RowSpace.DATA) {
             rows.batch(slot).removeFromKeyList(slot, key);
-            rows.invalidate(slot, new Key(slot, key));
+            rows.invalidate(new Key(slot, key));
         }
         after = key;
     }

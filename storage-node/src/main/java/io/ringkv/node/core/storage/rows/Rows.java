@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -91,7 +90,7 @@ public final class Rows {
     private Consumer<StoreBatch> beforeWriting = batch -> {};
 
     private IntFunction<Version> flushMarks = slot -> Version.NONE;
-    private @Nullable ObjIntConsumer<Key> keyWatcher;
+    private @Nullable Consumer<Key> keyWatcher;
     private long batches;
     private long storeReads;
     private boolean isAtomic;
@@ -132,14 +131,14 @@ public final class Rows {
         return store.bytesLeft() - 2 * batch.bytes();
     }
 
-    /** @param watcher gets each key whose row changes in any way, with its slot. It must not read rows. */
-    public void watchKeys(@Nullable ObjIntConsumer<Key> watcher) {
+    /** @param watcher gets each key whose row changes in any way. It must not read rows. */
+    public void watchKeys(@Nullable Consumer<Key> watcher) {
         keyWatcher = watcher;
     }
 
-    private void changed(int slot, Key key) {
+    private void changed(Key key) {
         if (keyWatcher != null) {
-            keyWatcher.accept(key, slot);
+            keyWatcher.accept(key);
         }
     }
 
@@ -152,66 +151,66 @@ public final class Rows {
      * Returns the newest row of a key, which may be a tombstone; null if the key has none. A value below the flush mark
      * is returned {@linkplain Row#asFlushed as expired}. Cursors and snapshots return rows as they are stored.
      */
-    public @Nullable Row find(int slot, Key key) {
-        return find(slot, key, Need.VALUE);
+    public @Nullable Row find(Key key) {
+        return find(key, Need.VALUE);
     }
 
-    public @Nullable Row find(int slot, Key key, Need need) {
-        Row row = hot.find(slot, key);
-        return visible(slot, key, row != null ? row : load(slot, key, need));
+    public @Nullable Row find(Key key, Need need) {
+        Row row = hot.find(key);
+        return visible(key, row != null ? row : load(key, need));
     }
 
     /** Returns a page of a tree, which is valid until the next write; null if there is none. */
-    public @Nullable Page readPage(int slot, Key key) {
-        HotPage page = hot.findPage(slot, key);
+    public @Nullable Page readPage(Key key) {
+        HotPage page = hot.findPage(key);
         if (page == null) {
-            Row row = load(slot, key, Need.VALUE);
-            page = row == null || !row.isPage() ? null : hot.offerPage(slot, key, row);
+            Row row = load(key, Need.VALUE);
+            page = row == null || !row.isPage() ? null : hot.offerPage(key, row);
             if (page == null) {
                 return Page.of(row);
             }
             cache.remove(key);
             // The page returns to the row cache when it is evicted.
-            cachedSlots.set(slot);
+            cachedSlots.set(key.slot());
         }
         return page.copy();
     }
 
-    private @Nullable Row load(int slot, Key key, Need need) {
+    private @Nullable Row load(Key key, Need need) {
         Row row = cached(key, need == Need.VALUE || need == Need.PART_OF_VALUE);
         if (row == null) {
-            row = stored(slot, key);
+            row = stored(key);
             if (row == null) {
                 return null;
             }
-            addToCache(slot, key, row);
+            addToCache(key, row);
         }
         boolean mayReadPart = need == Need.PART_OF_VALUE || need == Need.METADATA_THEN_PART;
-        hot.offer(slot, key, row, mayReadPart && !row.lacksValue());
+        hot.offer(key, row, mayReadPart && !row.lacksValue());
         return row;
     }
 
-    private @Nullable Row visible(int slot, Key key, @Nullable Row row) {
-        return row != null && row.isBelow(flushMarks.apply(slot))
-                ? row.asFlushed(slot, key.bytes())
+    private @Nullable Row visible(Key key, @Nullable Row row) {
+        return row != null && row.isBelow(flushMarks.apply(key.slot()))
+                ? row.asFlushed(key.slot(), key.bytes())
                 : row;
     }
 
     /** Like {@link #peek}, for a caller that needs no value. The row has one only if it had to be read from the store. */
-    public @Nullable Row peekWithoutValue(int slot, Key key) {
+    public @Nullable Row peekWithoutValue(Key key) {
         Row cached = cache.findWithoutValue(key);
-        return cached != null ? visible(slot, key, cached) : peek(slot, key);
+        return cached != null ? visible(key, cached) : peek(key);
     }
 
-    private void addToCache(int slot, Key key, Row row) {
-        cachedSlots.set(slot);
+    private void addToCache(Key key, Row row) {
+        cachedSlots.set(key.slot());
         cache.put(key, row);
     }
 
     /** Like {@link #find}, but does not add the row to the cache; for scans. */
-    public @Nullable Row peek(int slot, Key key) {
-        Row recent = inMemory(slot, key);
-        return visible(slot, key, recent != null ? recent : stored(slot, key));
+    public @Nullable Row peek(Key key) {
+        Row recent = inMemory(key);
+        return visible(key, recent != null ? recent : stored(key));
     }
 
     /** Loads the rows of up to {@link #PREFETCHED_KEYS_MAX} keys into the CPU cache, or else the store's index entries. */
@@ -240,10 +239,10 @@ public final class Rows {
         return deltas.prefetchNewest(key);
     }
 
-    private @Nullable Row stored(int slot, Key key) {
-        byte[] stored = inStore(slot, key);
+    private @Nullable Row stored(Key key) {
+        byte[] stored = inStore(key);
         storeReads += stored == null ? 0 : 1;
-        return stored == null ? null : verified(slot, key.bytes(), stored);
+        return stored == null ? null : verified(key.slot(), key.bytes(), stored);
     }
 
     /** Returns how many lookups have found their row only in the store, which may have meant a disk read. */
@@ -256,8 +255,8 @@ public final class Rows {
         return cache.findWithoutValue(key);
     }
 
-    private @Nullable Row inMemory(int slot, Key key) {
-        Row row = hot.find(slot, key);
+    private @Nullable Row inMemory(Key key) {
+        Row row = hot.find(key);
         return row != null ? row : cached(key, true);
     }
 
@@ -266,16 +265,16 @@ public final class Rows {
         return cached != null ? cached : writtenThisTurn.find(key);
     }
 
-    private byte @Nullable [] inStore(int slot, Key key) {
+    private byte @Nullable [] inStore(Key key) {
         if (onlyInBatch.contains(key)) {
             flush();
         }
-        return deltas.read(slot, key);
+        return deltas.read(key);
     }
 
     /** Returns the bytes of a row that this turn has not written, without verifying its checksum. */
     byte @Nullable [] rawStored(int slot, byte[] key) {
-        return deltas.read(slot, new Key(slot, key));
+        return deltas.read(new Key(slot, key));
     }
 
     /** Verifies the checksum of a stored row. Throws a StoreException if it is corrupt. */
@@ -298,28 +297,28 @@ public final class Rows {
     }
 
     /** Writes a row as primary. It goes into the cache, because reads are likely to follow. */
-    public void put(int slot, Key key, Row row) {
-        write(slot, key, row);
-        cacheWritten(slot, key, row, hot.replacedBy(slot, key, row));
+    public void put(Key key, Row row) {
+        write(key, row);
+        cacheWritten(key, row, hot.replacedBy(key, row));
     }
 
-    private void cacheWritten(int slot, Key key, Row row, @Nullable HotPage replaced) {
+    private void cacheWritten(Key key, Row row, @Nullable HotPage replaced) {
         if (!hot.tryUpdate(replaced, row)) {
-            hot.remove(slot, key);
-            addToCache(slot, key, row);
+            hot.remove(key);
+            addToCache(key, row);
         }
     }
 
     /** Returns the delta from the key's current row; null unless that is a hot page or head, and changes little. */
-    public byte @Nullable [] deltaTo(int slot, Key key, Row row) {
+    public byte @Nullable [] deltaTo(Key key, Row row) {
         if (!isPageOrHead(row) || !deltas.recordWrite(key, row)) {
             return null;
         }
-        HotPage page = hot.replacedBy(slot, key, row);
+        HotPage page = hot.replacedBy(key, row);
         if (page != null) {
             return page.deltaTo(row);
         }
-        Row current = inMemory(slot, key);
+        Row current = inMemory(key);
         return current != null && isPageOrHead(current)
                 ? RowDelta.between(current.bytes(), row.bytes())
                 : null;
@@ -330,26 +329,26 @@ public final class Rows {
     }
 
     /** Returns the row that a replicated delta applies to; null if the key has none that is intact. */
-    public @Nullable Row findBase(int slot, Key key) {
-        Row recent = inMemory(slot, key);
-        byte[] stored = recent == null ? inStore(slot, key) : null;
-        return stored != null && Row.of(stored).intactFor(slot, key.bytes())
+    public @Nullable Row findBase(Key key) {
+        Row recent = inMemory(key);
+        byte[] stored = recent == null ? inStore(key) : null;
+        return stored != null && Row.of(stored).intactFor(key.slot(), key.bytes())
                 ? Row.of(stored)
                 : recent;
     }
 
     /** Writes a row that has a delta. Replicas cache it too, as the base of the next one. */
-    public void change(int slot, Key key, Row row, byte[] delta) {
-        HotPage replaced = hot.replacedBy(slot, key, row);
-        if (deltas.tryAppend(batch(slot), slot, key, row, delta, replaced)) {
+    public void change(Key key, Row row, byte[] delta) {
+        HotPage replaced = hot.replacedBy(key, row);
+        if (deltas.tryAppend(batch(key.slot()), key, row, delta, replaced)) {
             writtenThisTurn.add(key, row);
             bytesOfChangedRows += row.length();
             ticksSinceDelta = 0;
-            changed(slot, key);
+            changed(key);
         } else {
-            write(slot, key, row);
+            write(key, row);
         }
-        cacheWritten(slot, key, row, replaced);
+        cacheWritten(key, row, replaced);
     }
 
     /** Returns how many rows this process has stored as deltas. */
@@ -358,61 +357,66 @@ public final class Rows {
     }
 
     /** Writes a row of another primary. It goes into the cache only if the older row is there. */
-    public void apply(int slot, Key key, Row row) {
-        write(slot, key, row);
-        hot.remove(slot, key);
-        if (cachedSlots.get(slot)) {
+    public void apply(Key key, Row row) {
+        write(key, row);
+        hot.remove(key);
+        if (cachedSlots.get(key.slot())) {
             cache.replace(key, row);
         }
     }
 
-    private void write(int slot, Key key, Row row) {
-        deltas.endChain(batch(slot), slot, key);
-        batch(slot).put(RowSpace.DATA, slot, key.bytes(), row.bytes());
+    private void write(Key key, Row row) {
+        deltas.endChain(batch(key.slot()), key);
+        batch(key.slot()).put(RowSpace.DATA, key.slot(), key.bytes(), row.bytes());
         writtenThisTurn.add(key, row);
-        changed(slot, key);
+        changed(key);
     }
 
     /** Adds the key to the store's ordered key list, or removes it. */
-    public void setListed(int slot, Key key, boolean hasValue) {
+    public void setListed(Key key, boolean hasValue) {
         if (hasValue) {
-            batch(slot).addToKeyList(slot, key.bytes());
+            batch(key.slot()).addToKeyList(key.slot(), key.bytes());
         } else {
-            batch(slot).removeFromKeyList(slot, key.bytes());
+            batch(key.slot()).removeFromKeyList(key.slot(), key.bytes());
         }
     }
 
     /** Adds a tombstone to the index of tombstones by version, or removes it. */
-    public void indexTombstone(int slot, Key key, Version tombstone, boolean exists) {
+    public void indexTombstone(Key key, Version tombstone, boolean exists) {
         if (exists) {
-            batch(slot)
-                    .put(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone), key.bytes());
+            batch(key.slot())
+                    .put(
+                            RowSpace.TOMBSTONE,
+                            key.slot(),
+                            TombstoneIndex.indexKey(tombstone),
+                            key.bytes());
         } else {
-            batch(slot).delete(RowSpace.TOMBSTONE, slot, TombstoneIndex.indexKey(tombstone));
+            batch(key.slot())
+                    .delete(RowSpace.TOMBSTONE, key.slot(), TombstoneIndex.indexKey(tombstone));
         }
     }
 
     /** Keeps the request id of an overwritten record (rule I1). */
-    public void putRequestId(int slot, Key key, StoredRequestId storedId) {
+    public void putRequestId(Key key, StoredRequestId storedId) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), storedId.id());
-        batch(slot).put(RowSpace.REQUEST, slot, rowKey, storedId.encode());
-        requestIdsThisTurn.put(new Key(slot, rowKey), storedId);
+        batch(key.slot()).put(RowSpace.REQUEST, key.slot(), rowKey, storedId.encode());
+        requestIdsThisTurn.put(new Key(key.slot(), rowKey), storedId);
     }
 
     /** Drops the row of a request id. */
-    public void dropRequestId(int slot, Key key, RequestId id) {
+    public void dropRequestId(Key key, RequestId id) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
-        batch(slot).delete(RowSpace.REQUEST, slot, rowKey);
-        requestIdsThisTurn.put(new Key(slot, rowKey), null);
+        batch(key.slot()).delete(RowSpace.REQUEST, key.slot(), rowKey);
+        requestIdsThisTurn.put(new Key(key.slot(), rowKey), null);
     }
 
-    public @Nullable StoredRequestId findRequestId(int slot, Key key, RequestId id) {
+    public @Nullable StoredRequestId findRequestId(Key key, RequestId id) {
         byte[] rowKey = StoredRequestId.rowKey(key.bytes(), id);
-        Key ofId = new Key(slot, rowKey);
+        Key ofId = new Key(key.slot(), rowKey);
         if (requestIdsThisTurn.containsKey(ofId)) {
             return requestIdsThisTurn.get(ofId);
         }
-        byte[] stored = store.get(RowSpace.REQUEST, slot, rowKey);
+        byte[] stored = store.get(RowSpace.REQUEST, key.slot(), rowKey);
         return stored == null ? null : StoredRequestId.decode(stored);
     }
 
@@ -445,13 +449,13 @@ public final class Rows {
     }
 
     /** Drops the cached row and the deltas of a key whose new state is only in the batch. */
-    public void invalidate(int slot, Key key) {
-        deltas.endChain(batch(slot), slot, key);
+    public void invalidate(Key key) {
+        deltas.endChain(batch(key.slot()), key);
         writtenThisTurn.remove(key);
         cache.remove(key);
-        hot.remove(slot, key);
+        hot.remove(key);
         onlyInBatch.add(key);
-        changed(slot, key);
+        changed(key);
     }
 
     public void dropSlotMetadata(int slot) {

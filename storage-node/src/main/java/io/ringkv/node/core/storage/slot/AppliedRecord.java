@@ -44,13 +44,13 @@ public final class AppliedRecord {
         }
         for (int i = 0; i < record.droppedIds().size(); i++) {
             StoredRequestId droppedId = record.droppedIds().get(i);
-            rows.dropRequestId(slot.number(), key, droppedId.id());
+            rows.dropRequestId(key, droppedId.id());
             slot.sessions().removedId();
             slot.changeDigest(SlotDigest.of(key, droppedId), 0);
         }
         StoredRequestId storedId = record.storedId();
         if (storedId != null) {
-            rows.putRequestId(slot.number(), key, storedId);
+            rows.putRequestId(key, storedId);
             slot.sessions().add(storedId.id());
             slot.changeDigest(0, SlotDigest.of(key, storedId));
         }
@@ -61,20 +61,20 @@ public final class AppliedRecord {
         Row row = record.row();
         byte[] delta = record.delta();
         if (delta != null) {
-            rows.change(slot.number(), key, row, delta);
+            rows.change(key, row, delta);
         } else if (isPrimary) {
-            rows.put(slot.number(), key, row);
+            rows.put(key, row);
         } else {
-            rows.apply(slot.number(), key, row);
+            rows.apply(key, row);
         }
         if (row.isPut() != record.replacesLive() && !PageKeys.isReserved(key.bytes())) {
-            rows.setListed(slot.number(), key, row.isPut());
+            rows.setListed(key, row.isPut());
         }
         if (!record.previous().isNone() && !record.replacesLive()) {
-            rows.indexTombstone(slot.number(), key, record.previous(), false);
+            rows.indexTombstone(key, record.previous(), false);
         }
         if (row.isTombstone()) {
-            rows.indexTombstone(slot.number(), key, row.version(), true);
+            rows.indexTombstone(key, row.version(), true);
         }
         slot.changeDigest(SlotDigest.of(key, record.previous()), SlotDigest.of(key, row.version()));
         long added = (long) key.bytes().length + row.bytes().length;

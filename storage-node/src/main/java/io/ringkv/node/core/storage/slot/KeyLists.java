@@ -47,8 +47,8 @@ public final class KeyLists {
     }
 
     /** Takes each flush mark, and each row of a key, that this primary writes. */
-    public void written(int slot, Key key, Row row) {
-        int database = Slots.databaseOf(slot);
+    public void written(Key key, Row row) {
+        int database = Slots.databaseOf(key.slot());
         NewKeys keys = sinceFlush[database];
         if (row.isFlushMark()) {
             drop(database);
@@ -56,7 +56,7 @@ public final class KeyLists {
                     epoch.getAsLong(),
                     new TreeMap<>(Arrays::compareUnsigned),
                     account.reservation(Purpose.LOG_TAIL));
-        } else if (keys != null && !tryApply(keys, slot, key.bytes(), row)) {
+        } else if (keys != null && !tryApply(keys, key.slot(), key.bytes(), row)) {
             drop(database);
         }
     }

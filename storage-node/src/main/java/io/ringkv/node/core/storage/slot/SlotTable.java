@@ -63,9 +63,9 @@ public final class SlotTable {
             while (rows.next()) {
                 Key key = new Key(rows.slot(), rows.key());
                 Row row = Row.of(rows.row());
-                addRow(rows.slot(), key, row);
+                addRow(key, row);
                 if (row.holdsKey()) {
-                    keyList.expect(rows.slot(), key);
+                    keyList.expect(key);
                 } else if (row.isTombstone()) {
                     tombstones.expect(rows.slot(), row.version());
                 }
@@ -83,14 +83,14 @@ public final class SlotTable {
         }
     }
 
-    private void addRow(int number, Key key, Row row) {
-        if (!row.intactFor(number, key.bytes())) {
+    private void addRow(Key key, Row row) {
+        if (!row.intactFor(key.slot(), key.bytes())) {
             throw new StoreException(
                     StoreException.Kind.CORRUPT,
-                    "a row of slot " + number + " fails its checksum",
+                    "a row of slot " + key.slot() + " fails its checksum",
                     null);
         }
-        Slot slot = slots[number];
+        Slot slot = slots[key.slot()];
         slot.changeDigest(0, SlotDigest.of(key, row.version()));
         slot.changeBytes(key.bytes().length + row.bytes().length);
         slot.added(key, row);

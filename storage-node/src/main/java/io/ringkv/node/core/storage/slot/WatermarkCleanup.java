@@ -82,10 +82,10 @@ public final class WatermarkCleanup {
                 return;
             }
             Key key = new Key(slot.number(), tombstones.row());
-            Row row = rows.peek(slot.number(), key);
+            Row row = rows.peek(key);
             // A disk may have lost the row.
             if (row == null || !row.isTombstone() || !row.version().equals(version)) {
-                rows.indexTombstone(slot.number(), key, version, false);
+                rows.indexTombstone(key, version, false);
                 continue;
             }
             RequestId id = row.requestId();
@@ -103,7 +103,7 @@ public final class WatermarkCleanup {
         slot.changeDigest(SlotDigest.of(key, tombstone.version()), 0);
         slot.changeBytes(-(key.bytes().length + tombstone.bytes().length));
         rows.batch(slot.number()).delete(RowSpace.DATA, slot.number(), key.bytes());
-        rows.invalidate(slot.number(), key);
-        rows.indexTombstone(slot.number(), key, tombstone.version(), false);
+        rows.invalidate(key);
+        rows.indexTombstone(key, tombstone.version(), false);
     }
 }

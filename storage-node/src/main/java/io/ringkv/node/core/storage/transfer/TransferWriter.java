@@ -233,18 +233,18 @@ public final class TransferWriter {
         Key key = new Key(slot.number(), local.key());
         TransferAccounting.removed(slot, key, local);
         if (local.row() != null && Row.of(local.row()).isTombstone()) {
-            rows.indexTombstone(slot.number(), key, Row.of(local.row()).version(), false);
+            rows.indexTombstone(key, Row.of(local.row()).version(), false);
         }
         if (local.row() != null && incomingRow != null) {
             requireSameContent(slot, local.key(), local.row(), incomingRow);
         } else if (local.row() != null) {
             rows.batch(slot.number()).delete(RowSpace.DATA, slot.number(), local.key());
-            rows.setListed(slot.number(), key, false);
-            rows.invalidate(slot.number(), key);
+            rows.setListed(key, false);
+            rows.invalidate(key);
             orphanRowsDropped++;
         }
         for (byte[] id : local.ids()) {
-            rows.dropRequestId(slot.number(), key, StoredRequestId.decode(id).id());
+            rows.dropRequestId(key, StoredRequestId.decode(id).id());
         }
     }
 
@@ -262,17 +262,17 @@ public final class TransferWriter {
     private void put(Slot slot, StoredKey incomingKey) {
         Key key = new Key(slot.number(), incomingKey.key());
         if (incomingKey.row() != null) {
-            rows.invalidate(slot.number(), key);
+            rows.invalidate(key);
             rows.batch(slot.number())
                     .put(RowSpace.DATA, slot.number(), incomingKey.key(), incomingKey.row());
             Row row = Row.of(incomingKey.row());
-            rows.setListed(slot.number(), key, row.holdsKey());
+            rows.setListed(key, row.holdsKey());
             if (row.isTombstone()) {
-                rows.indexTombstone(slot.number(), key, row.version(), true);
+                rows.indexTombstone(key, row.version(), true);
             }
         }
         for (byte[] row : incomingKey.ids()) {
-            rows.putRequestId(slot.number(), key, StoredRequestId.decode(row));
+            rows.putRequestId(key, StoredRequestId.decode(row));
         }
         TransferAccounting.added(slot, key, incomingKey);
     }

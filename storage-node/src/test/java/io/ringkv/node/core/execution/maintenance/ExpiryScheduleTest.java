@@ -8,6 +8,7 @@ import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.model.memory.MemoryBudget;
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
+import io.ringkv.node.core.storage.rows.Key;
 
 import org.junit.jupiter.api.Test;
 
@@ -35,10 +36,8 @@ class ExpiryScheduleTest {
 
     private List<String> pollAll(long untilMs) {
         List<String> entries = new ArrayList<>();
-        for (ExpirySchedule.Entry next = schedule.poll(untilMs);
-                next != null;
-                next = schedule.poll(untilMs)) {
-            entries.add(next.slot() + " " + new String(next.key().bytes(), UTF_8));
+        for (Key next = schedule.poll(untilMs); next != null; next = schedule.poll(untilMs)) {
+            entries.add(next.slot() + " " + new String(next.bytes(), UTF_8));
         }
         return entries;
     }

@@ -26,23 +26,23 @@ class AccessTimesTest {
             accessTimes.recordAccess(start, KEY);
             accessTimes.recordAccess(start + SECOND, OTHER);
             long now = start + 2 * SECOND;
-            assertThat(accessTimes.of(now, SLOT, KEY))
+            assertThat(accessTimes.of(now, KEY))
                     .as("from " + start)
-                    .isLessThan(accessTimes.of(now, SLOT, OTHER));
+                    .isLessThan(accessTimes.of(now, OTHER));
             accessTimes.recordAccess(now, KEY);
-            assertThat(accessTimes.of(now, SLOT, KEY))
+            assertThat(accessTimes.of(now, KEY))
                     .as("from " + start)
-                    .isGreaterThan(accessTimes.of(now, SLOT, OTHER));
+                    .isGreaterThan(accessTimes.of(now, OTHER));
         }
     }
 
     @Test
     void a_time_does_not_change_until_the_next_use() {
         accessTimes.recordAccess(5 * SECOND, KEY);
-        long time = accessTimes.of(5 * SECOND, SLOT, KEY);
+        long time = accessTimes.of(5 * SECOND, KEY);
         for (int millis = 0; millis < 10; millis++) {
             long now = 3_000 * SECOND + millis * 1_000_000;
-            assertThat(accessTimes.of(now, SLOT, KEY)).as("after " + millis).isEqualTo(time);
+            assertThat(accessTimes.of(now, KEY)).as("after " + millis).isEqualTo(time);
         }
     }
 
@@ -54,10 +54,8 @@ class AccessTimesTest {
         View asPrimary = TestViews.view(5, 5, "n1", "n1");
         View asReplica = TestViews.view(6, 6, "n2", "n1");
         accessTimes.adopted(2 * SECOND, asPrimary, asReplica);
-        assertThat(accessTimes.of(4 * SECOND, SLOT, KEY))
-                .isLessThan(accessTimes.of(4 * SECOND, SLOT, OTHER));
+        assertThat(accessTimes.of(4 * SECOND, KEY)).isLessThan(accessTimes.of(4 * SECOND, OTHER));
         accessTimes.adopted(4 * SECOND, asReplica, TestViews.view(7, 7, "n1", "n1"));
-        assertThat(accessTimes.of(4 * SECOND, SLOT, KEY))
-                .isEqualTo(accessTimes.of(4 * SECOND, SLOT, OTHER));
+        assertThat(accessTimes.of(4 * SECOND, KEY)).isEqualTo(accessTimes.of(4 * SECOND, OTHER));
     }
 }

@@ -56,18 +56,18 @@ class DeltaLogTest {
     /** Changes a page as a primary does: it reads the page first. */
     private void change(int number) {
         Key key = key(number);
-        Row current = rows.find(SLOT, key);
+        Row current = rows.find(key);
         assertThat(current == null ? null : current.bytes())
                 .isEqualTo(expected.containsKey(number) ? expected.get(number).bytes() : null);
         byte[] content = Arrays.copyOf(
                 current == null ? new byte[0] : current.value(), PAGE_BYTES + random.nextInt(4));
         content[random.nextInt(content.length)]++;
         Row row = Row.page(SLOT, key.bytes(), new Version(1, ++sequence), content);
-        byte[] delta = rows.deltaTo(SLOT, key, row);
+        byte[] delta = rows.deltaTo(key, row);
         if (delta == null) {
-            rows.put(SLOT, key, row);
+            rows.put(key, row);
         } else {
-            rows.change(SLOT, key, row, delta);
+            rows.change(key, row, delta);
         }
         expected.put(number, row);
     }
@@ -96,7 +96,7 @@ class DeltaLogTest {
 
     /** Writes a row directly, as a transfer does. */
     private void transfer(int number, Row row) {
-        rows.invalidate(SLOT, key(number));
+        rows.invalidate(key(number));
         rows.batch(SLOT).put(RowSpace.DATA, SLOT, key(number).bytes(), row.bytes());
         expected.put(number, row);
     }
@@ -114,7 +114,7 @@ class DeltaLogTest {
                 change(number);
             } else if (action < 164) {
                 rows.batch(SLOT).delete(RowSpace.DATA, SLOT, key(number).bytes());
-                rows.invalidate(SLOT, key(number));
+                rows.invalidate(key(number));
                 expected.remove(number);
             } else if (action < 168 && !cursors.isEmpty()) {
                 assertHas(cursors.element().rows, cursors.remove().expected);
@@ -173,7 +173,7 @@ class DeltaLogTest {
                     Row.page(SLOT, key, new Version(1, 1), other).bytes());
             store.write(batch);
 
-            assertThatThrownBy(() -> open(LOG_BYTES).find(SLOT, key(1)))
+            assertThatThrownBy(() -> open(LOG_BYTES).find(key(1)))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("checksum");
         }

@@ -46,7 +46,7 @@ class HotRowsTest {
     }
 
     private Page readPage(Key key) {
-        return Objects.requireNonNull(rows.readPage(SLOT, key));
+        return Objects.requireNonNull(rows.readPage(key));
     }
 
     /** Returns the next version of a page, as an operation writes it. */
@@ -60,7 +60,7 @@ class HotRowsTest {
 
     private Row read(Key key) {
         rows.flush();
-        return Objects.requireNonNull(rows.find(SLOT, key, Rows.Need.PART_OF_VALUE));
+        return Objects.requireNonNull(rows.find(key, Rows.Need.PART_OF_VALUE));
     }
 
     /** Rows are equal only if they are the same object. */
@@ -73,7 +73,7 @@ class HotRowsTest {
 
     private void writeAndRead(int count) {
         for (int i = 0; i < count; i++) {
-            rows.put(SLOT, key(i), page(key(i)));
+            rows.put(key(i), page(key(i)));
             readPage(key(i));
         }
     }
@@ -83,14 +83,14 @@ class HotRowsTest {
     void each_kind_of_write_replaces_a_hot_row(boolean isPage) {
         Key key = key(0);
         Supplier<Row> next = () -> isPage ? page(key) : string(key);
-        rows.put(SLOT, key, next.get());
+        rows.put(key, next.get());
         List<Consumer<Row>> writes = List.of(
-                row -> rows.put(SLOT, key, row),
-                row -> rows.apply(SLOT, key, row),
-                row -> rows.change(SLOT, key, row, deltaTo(key, row)),
+                row -> rows.put(key, row),
+                row -> rows.apply(key, row),
+                row -> rows.change(key, row, deltaTo(key, row)),
                 row -> {
                     rows.batch(SLOT).put(RowSpace.DATA, SLOT, key.bytes(), row.bytes());
-                    rows.invalidate(SLOT, key);
+                    rows.invalidate(key);
                 });
         for (Consumer<Row> write : writes) {
             assertThat(isHot(key)).isTrue();
@@ -129,9 +129,9 @@ class HotRowsTest {
         for (int i = 0; i < 4; i++) {
             Row row = rewrite(key);
             if (i % 2 == 0) {
-                rows.put(SLOT, key, row);
+                rows.put(key, row);
             } else {
-                rows.change(SLOT, key, row, deltaTo(key, row));
+                rows.change(key, row, deltaTo(key, row));
             }
             versions.add(row);
             assertThat(read(key).bytes()).isEqualTo(row.bytes());
@@ -151,7 +151,7 @@ class HotRowsTest {
         evictAll();
         assertThat(isHot(key(0))).isTrue();
 
-        rows.put(SLOT, key(0), row);
+        rows.put(key(0), row);
 
         assertThat(read(key(0)).bytes()).isEqualTo(row.bytes());
     }
@@ -160,16 +160,15 @@ class HotRowsTest {
     void a_replica_replaces_the_pages_that_it_has_evicted_to_the_row_cache() {
         rows = new Rows(new MemoryStore(), 64 << 10, 0, memory);
         for (int i = 0; i < 50; i++) {
-            rows.apply(SLOT, key(i), page(key(i)));
+            rows.apply(key(i), page(key(i)));
             for (int misses = 0; misses < 100; misses++) {
                 readPage(key(i));
             }
         }
 
         for (int i = 0; i < 50; i++) {
-            rows.apply(SLOT, key(i), page(key(i)));
-            assertThat(Objects.requireNonNull(rows.peek(SLOT, key(i))).sequence())
-                    .isEqualTo(sequence);
+            rows.apply(key(i), page(key(i)));
+            assertThat(Objects.requireNonNull(rows.peek(key(i))).sequence()).isEqualTo(sequence);
         }
     }
 
@@ -186,7 +185,7 @@ class HotRowsTest {
         writeAndRead(1);
         CachedPage cached = readPage(key(0)).cachedOriginal();
 
-        rows.put(SLOT, key(0), page(key(0)));
+        rows.put(key(0), page(key(0)));
 
         assertThat(readPage(key(0)).cachedOriginal()).isNotNull().isSameAs(cached);
     }

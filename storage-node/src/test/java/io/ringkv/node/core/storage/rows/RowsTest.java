@@ -27,7 +27,7 @@ class RowsTest {
     }
 
     private void assertFound(long sequence) {
-        Row found = rows.find(SLOT, KEY);
+        Row found = rows.find(KEY);
         assertThat(found == null ? null : found.version()).isEqualTo(new Version(5, sequence));
     }
 
@@ -37,9 +37,9 @@ class RowsTest {
 
     @Test
     void a_replicated_row_is_visible_in_the_same_turn_and_afterwards() {
-        rows.apply(SLOT, KEY, row(1));
+        rows.apply(KEY, row(1));
         endTurn();
-        rows.apply(SLOT, KEY, row(2));
+        rows.apply(KEY, row(2));
         assertFound(2);
         endTurn();
         assertFound(2);
@@ -47,18 +47,18 @@ class RowsTest {
 
     @Test
     void a_deleted_row_is_gone_in_the_same_turn_and_afterwards() {
-        rows.put(SLOT, KEY, Row.tombstone(SLOT, KEY.bytes(), new Version(5, 1), null));
+        rows.put(KEY, Row.tombstone(SLOT, KEY.bytes(), new Version(5, 1), null));
         endTurn();
         rows.batch(SLOT).delete(RowSpace.DATA, SLOT, KEY.bytes());
-        rows.invalidate(SLOT, KEY);
-        assertThat(rows.find(SLOT, KEY)).isNull();
+        rows.invalidate(KEY);
+        assertThat(rows.find(KEY)).isNull();
         endTurn();
-        assertThat(rows.find(SLOT, KEY)).isNull();
+        assertThat(rows.find(KEY)).isNull();
     }
 
     @Test
     void a_scan_flushes_the_batch_only_if_its_own_slot_has_changes() {
-        rows.put(SLOT, KEY, row(1));
+        rows.put(KEY, row(1));
         rows.scan(RowSpace.DATA, SLOT + 1, null).close();
         assertThat(rows.hasUnwritten()).isTrue();
 
@@ -66,14 +66,14 @@ class RowsTest {
             assertThat(cursor.next()).isTrue();
         }
 
-        rows.apply(SLOT + 1, KEY, row(1));
+        rows.apply(new Key(SLOT + 1, KEY.bytes()), row(1));
         rows.scan(RowSpace.DATA, SLOT, null).close();
         assertThat(rows.hasUnwritten()).isTrue();
     }
 
     @Test
     void a_row_written_in_this_turn_is_found_without_a_flush() {
-        rows.put(SLOT, KEY, row(1));
+        rows.put(KEY, row(1));
         assertFound(1);
         assertThat(rows.hasUnwritten()).isTrue();
     }
@@ -84,23 +84,23 @@ class RowsTest {
         for (int database = 1; database < 3; database++) {
             int slot = Slots.ofDatabase(database);
             Key key = new Key(slot, KEY.bytes());
-            assertThat(cached.find(slot, key)).isNull();
-            cached.put(slot, key, Row.tombstone(slot, key.bytes(), new Version(5, database), null));
+            assertThat(cached.find(key)).isNull();
+            cached.put(key, Row.tombstone(slot, key.bytes(), new Version(5, database), null));
             cached.flush();
         }
-        assertThat(cached.find(SLOT, KEY)).isNull();
+        assertThat(cached.find(KEY)).isNull();
         for (int database = 1; database < 3; database++) {
             int slot = Slots.ofDatabase(database);
-            Row found = cached.find(slot, new Key(slot, KEY.bytes()));
+            Row found = cached.find(new Key(slot, KEY.bytes()));
             assertThat(found == null ? null : found.version()).isEqualTo(new Version(5, database));
         }
     }
 
     @Test
     void reading_a_key_that_the_turn_did_not_write_causes_no_flush() {
-        rows.apply(SLOT, KEY, row(1));
+        rows.apply(KEY, row(1));
         endTurn();
-        rows.put(SLOT, new Key(SLOT, new byte[] {7}), row(2));
+        rows.put(new Key(SLOT, new byte[] {7}), row(2));
         assertFound(1);
         assertThat(rows.hasUnwritten()).isTrue();
     }

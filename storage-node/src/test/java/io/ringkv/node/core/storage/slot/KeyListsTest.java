@@ -37,7 +37,7 @@ class KeyListsTest {
 
     private void write(String name, BiFunction<byte[], Version, Row> newRow) {
         Key key = new Key(SLOT, name.getBytes(StandardCharsets.UTF_8));
-        Row old = rows.find(SLOT, key);
+        Row old = rows.find(key);
         Row row = newRow.apply(key.bytes(), new Version(1, ++sequence));
         AppliedRecord.apply(
                 rows,
@@ -53,7 +53,7 @@ class KeyListsTest {
                         null,
                         ReplicatedRecord.UNKNOWN_LENGTH),
                 true);
-        lists.written(SLOT, key, row);
+        lists.written(key, row);
     }
 
     private void put(String name) {

@@ -171,7 +171,7 @@ class SlotStatesTest {
         }
 
         private void apply(Slot slot, Key key, Row row, @Nullable StoredRequestId storedRequestId) {
-            Row replaced = rows.find(slot.number(), key);
+            Row replaced = rows.find(key);
             AppliedRecord.apply(
                     rows,
                     slot,

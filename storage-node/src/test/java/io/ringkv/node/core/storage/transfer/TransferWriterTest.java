@@ -62,11 +62,11 @@ class TransferWriterTest {
         StoredRequestId discarded = storedId(2);
         transfer(isIncremental, kept, discarded);
         rows.flush();
-        assertThat(rows.findRequestId(SLOT, KEY, discarded.id())).isEqualTo(discarded);
+        assertThat(rows.findRequestId(KEY, discarded.id())).isEqualTo(discarded);
 
         transfer(isIncremental, kept);
 
-        assertThat(rows.findRequestId(SLOT, KEY, discarded.id())).isNull();
-        assertThat(rows.findRequestId(SLOT, KEY, kept.id())).isEqualTo(kept);
+        assertThat(rows.findRequestId(KEY, discarded.id())).isNull();
+        assertThat(rows.findRequestId(KEY, kept.id())).isEqualTo(kept);
     }
 }

@@ -6,6 +6,7 @@ import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
 import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.service.transaction.wire.BatchOutcome;
 import io.ringkv.node.core.service.transaction.wire.Step;
 import io.ringkv.node.core.service.transaction.wire.TransactionFields;
@@ -51,14 +52,10 @@ public final class OutcomeQueries {
     private int relays;
 
     public OutcomeQueries(
-            NodeConfig config,
-            DurableView views,
-            Peers peers,
-            SlotLocks locks,
-            TransactionLog log) {
+            NodeConfig config, ClusterLinks cluster, SlotLocks locks, TransactionLog log) {
+        this.peers = cluster.peers();
+        this.views = cluster.views();
         this.config = config;
-        this.views = views;
-        this.peers = peers;
         this.locks = locks;
         this.log = log;
     }

@@ -3,6 +3,7 @@ package io.ringkv.node.core.service.transaction.participant;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -89,18 +90,16 @@ public final class Participant {
     private final List<Vote> votes = new ArrayList<>();
 
     public Participant(
-            RoleTable roles,
-            Rows rows,
+            LocalSlots storage,
             RequestPath requests,
             SlotLocks locks,
-            DurableWrites durableWrites,
-            AccessTimes accessTimes) {
-        this.roles = roles;
-        this.rows = rows;
+            DurableWrites durableWrites) {
+        this.accessTimes = storage.accessTimes();
+        this.rows = storage.rows();
+        this.roles = storage.roles();
         this.requests = requests;
         this.locks = locks;
         this.durableWrites = durableWrites;
-        this.accessTimes = accessTimes;
     }
 
     public void request(long now, Request request, Consumer<Reply> respond) {
@@ -140,7 +139,7 @@ public final class Participant {
         boolean isAvailable = role != null
                 && role.serves()
                 && !role.holdsRequests()
-                && !(requests.slots.writesHeld() && role.rules().isEnabled(Rule.X11))
+                && !(requests.pauses.holdsAllWrites() && role.rules().isEnabled(Rule.X11))
                 && !requests.writes.isBusy(slot)
                 && requests.writes.admission.hasSpaceForIds(role)
                 && requests.writes.admission.canReplicate(now, role);
@@ -162,7 +161,7 @@ public final class Participant {
             List<byte[]> found = new ArrayList<>(request.keys().size());
             for (int i = 0; i < request.keys().size() && bytes <= replyBytesMax; i++) {
                 Key key = request.keys().get(i);
-                Row row = rows.find(request.slot(), key);
+                Row row = rows.find(key);
                 accessTimes.recordAccess(now, key);
                 found.add(row == null ? LockReply.ABSENT : row.bytes());
                 bytes += found.get(i).length;
@@ -187,8 +186,7 @@ public final class Participant {
         RequestIds ids = requests.writes.requestIds;
         Key key = new Key(slot.number(), query.key());
         ids.acknowledge(query.id(), query.settled());
-        StoredRequestId stored =
-                ids.find(slot, key, rows.peekWithoutValue(slot.number(), key), query.id());
+        StoredRequestId stored = ids.find(slot, key, rows.peekWithoutValue(key), query.id());
 
         return stored == null ? LockReply.ABSENT : stored.encode();
     }

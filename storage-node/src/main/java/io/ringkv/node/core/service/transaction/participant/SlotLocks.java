@@ -135,7 +135,7 @@ public final class SlotLocks {
     }
 
     private @Nullable Intent read(int slot, byte[] key) {
-        Row row = rows.peek(slot, new Key(slot, key));
+        Row row = rows.peek(new Key(slot, key));
         return row == null || !row.isPage() ? null : Intent.decode(slot, row.value());
     }
 

@@ -163,7 +163,7 @@ public final class TransactionLog {
     }
 
     private @Nullable ByteBuf read(Key key) {
-        Row row = rows.peek(Slots.TRANSACTION_LOG, key);
+        Row row = rows.peek(key);
         return row == null || !row.isPage() ? null : Unpooled.wrappedBuffer(row.value());
     }
 

@@ -1,10 +1,10 @@
-package io.ringkv.node.core.execution.serving;
+package io.ringkv.node.core.execution.context;
 
-import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.scrub.ReadRepairQueue;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.AccessTimes;
+import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTable;
 import io.ringkv.node.core.storage.slot.SlotTotals;
@@ -20,8 +20,5 @@ public record LocalSlots(
         StoreCapacity capacity,
         AccessTimes accessTimes,
         ReplyCache cache,
-        ReadRepairQueue readRepairQueue) {
-    KeyPrefetch newPrefetch() {
-        return new KeyPrefetch(roles, rows, accessTimes);
-    }
-}
+        ReadRepairQueue readRepairQueue,
+        DurableEffects durableEffects) {}

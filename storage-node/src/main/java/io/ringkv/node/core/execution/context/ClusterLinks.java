@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.serving;
+package io.ringkv.node.core.execution.context;
 
 import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
