@@ -18,5 +18,8 @@ public final class Formats {
     /** Lets the consistency group execute a run of commands as one request. */
     public static final int RUNS = 6;
 
+    /** Lets a store keep changes of slot states in a journal. */
+    public static final int STATE_JOURNAL = 6;
+
     private Formats() {}
 }

@@ -11,6 +11,7 @@ import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.command.KeyStore;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.PageStore;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** The rows of database 1 in maps, with a clock that only the test moves. Freed subtrees stay. */
-final class MapKeyStore implements KeyStore {
+final class MapKeyStore implements KeyStore, PageStore {
     static final long NOW_MS = 1_700_000_000_000L;
 
     private final List<String> events = new ArrayList<>();
@@ -113,6 +114,21 @@ final class MapKeyStore implements KeyStore {
     @Override
     public long publish(Message message) {
         return 0;
+    }
+
+    @Override
+    public PageStore pagesOf(byte[] key) {
+        return this;
+    }
+
+    @Override
+    public PageStore firstPages() {
+        return this;
+    }
+
+    @Override
+    public int format() {
+        return PageStore.super.format();
     }
 
     @Override

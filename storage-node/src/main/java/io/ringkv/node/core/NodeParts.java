@@ -167,6 +167,10 @@ final class NodeParts {
         rows.useFlushMarks(table::flushMark);
         if (ports.store().writesSlotStatePerBatch()) {
             rows.beforeWriting(slots::addStatesTo);
+            views.listen((now, before, view) -> slots.limitJournal(
+                    view.format() < Formats.STATE_JOURNAL
+                            ? 0
+                            : config.bounds().deltaLogBytes() / 2));
         }
         durableEffects = new DurableEffects(rows, ports.disk(), config);
         peers = new Peers(config, ports, views);

@@ -12,6 +12,6 @@ public enum RowSpace {
     TOMBSTONE,
     /** a sequence number -> a staged chunk of a slot transfer, which is applied once all chunks are here. */
     COPY,
-    /** a sequence number -> the deltas of one batch. Such a row does not belong to the slot that stores it. */
+    /** a sequence number -> the deltas of pages or of slot states in one batch. Such a row does not belong to the slot that stores it. */
     DELTA
 }

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
  * The rows of one slot, or of several in a cross-slot transaction, as one operation sees them. Expired keys are absent. Changes are visible to the rest of the
  * operation at once, and are stored and replicated atomically when it finishes.
  */
-public interface KeyStore extends PageStore {
+public interface KeyStore {
     /** Returns the slot of the operation's first key, or one of the same database. */
     int slot();
 
@@ -32,9 +32,16 @@ public interface KeyStore extends PageStore {
     }
 
     /** Returns the pages of the key's slot. */
-    default PageStore pagesOf(byte[] key) {
-        return this;
-    }
+    PageStore pagesOf(byte[] key);
+
+    /** Returns the pages of the operation's first slot, which also account for temporary collections. */
+    PageStore firstPages();
+
+    /** See {@link PageReader#spend}. */
+    void spend(long steps);
+
+    /** See {@link PageStore#requireMemory}. */
+    void requireMemory(long bytes);
 
     /** Returns the time in milliseconds since 1970. It does not advance during an operation. */
     long nowMs();
@@ -43,6 +50,9 @@ public interface KeyStore extends PageStore {
     int valueBytesMax();
 
     StringLimits stringLimits();
+
+    /** See {@link PageReader#format}. */
+    int format();
 
     /** Says whether the command that begins counts as an access to its keys. */
     default void touchKeys(boolean touches) {

@@ -647,14 +647,14 @@ public final class Keyspace {
     }
 
     private PageBuffer pages() {
-        pages = pages == null ? new PageBuffer(store) : pages;
+        pages = pages == null ? new PageBuffer(store.firstPages()) : pages;
         return pages;
     }
 
     private PageBuffer pages(byte[] key) {
         PageBuffer own = pages();
         PageStore ofSlot = store.pagesOf(key);
-        if (ofSlot.equals(store)) {
+        if (ofSlot.equals(store.firstPages())) {
             return own;
         }
         pagesBySlot = pagesBySlot == null ? new LinkedHashMap<>() : pagesBySlot;

@@ -17,6 +17,7 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.AppliedRecord;
 import io.ringkv.node.core.storage.slot.KeyLists;
+import io.ringkv.node.core.storage.slot.SlotCounts;
 import io.ringkv.protocol.Option;
 
 import java.util.ArrayList;
@@ -151,7 +152,7 @@ public final class SlotLog {
         List<ReplicatedRecord> records = entry.records();
         int last = records.size() - 1;
         int bytes = 0;
-        long tombstonesBefore = role.slot().counts().unpurged();
+
         for (int i = 1; i <= last; i++) {
             prefetchSink += rows.prefetchDeltas(entry.keyOf(i));
         }
@@ -176,10 +177,6 @@ public final class SlotLog {
             frameOf(group).add(role, entry.lastSequence());
             unsent.add(entry);
             sendUnlessAtomic();
-        }
-        long tombstones = role.slot().counts().unpurged();
-        if (tombstones != tombstonesBefore) {
-            onTombstones.accept(role, tombstones - tombstonesBefore);
         }
     }
 
@@ -234,7 +231,7 @@ public final class SlotLog {
         onKeyChanged = action;
     }
 
-    /** Sets the action for each entry that changes a slot's number of unpurged tombstones, with the change. It must not write. */
+    /** Sets the action for each record that changes a slot's number of unpurged tombstones, with the change. It must not write. */
     public void onTombstones(ObjLongConsumer<PrimaryRole> action) {
         onTombstones = action;
     }
@@ -250,15 +247,16 @@ public final class SlotLog {
 
     private void apply(
             PrimaryRole role, Key key, ReplicatedRecord record, boolean keepsExpiry, long writer) {
-        long keysBefore = role.slot().counts().keys();
-        AppliedRecord.apply(rows, role.slot(), key, record, true);
+        if (record.row().isPut() && record.replacesLive() && !replacesFlushedKey(role, record)) {
+            AppliedRecord.apply(rows, role.slot(), key, record, true);
+        } else {
+            applyAndCount(role, key, record);
+        }
         writtenRows.add(record);
         for (int i = 0; i < listeners.size(); i++) {
             listeners.get(i).appended(role, key, record.row());
         }
-        if (role.slot().counts().keys() != keysBefore) {
-            keySetChanges[Slots.databaseOf(role.slotNumber())]++;
-        }
+
         if (PageKeys.isReserved(key.bytes())) {
             if (record.previous().isNone() && PageKeys.isGarbageList(key.bytes())) {
                 onNewGarbageList.accept(role, key.bytes());
@@ -271,6 +269,18 @@ public final class SlotLog {
         if (record.row().holdsKey()
                 || record.row().isTombstone() && !replacesFlushedKey(role, record)) {
             onKeyChanged.changed(role, key, record.row(), keepsExpiry, writer);
+        }
+    }
+
+    /** An overwrite changes no count, and saves the cache miss for them. */
+    private void applyAndCount(PrimaryRole role, Key key, ReplicatedRecord record) {
+        SlotCounts counts = role.slot().counts();
+        long keysBefore = counts.keys();
+        long tombstonesBefore = counts.unpurged();
+        AppliedRecord.apply(rows, role.slot(), key, record, true);
+        keySetChanges[Slots.databaseOf(role.slotNumber())] += counts.keys() == keysBefore ? 0 : 1;
+        if (counts.unpurged() != tombstonesBefore) {
+            onTombstones.accept(role, counts.unpurged() - tombstonesBefore);
         }
     }
 

@@ -3,8 +3,7 @@ package io.ringkv.node.core.execution.buffer;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredValue;
 import io.ringkv.protocol.message.Message;
-import io.ringkv.redis.tree.Page;
-import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.PageStore;
 import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
@@ -75,6 +74,11 @@ public abstract class MultiSlotStore implements OperationStore {
     }
 
     @Override
+    public PageStore firstPages() {
+        return first();
+    }
+
+    @Override
     public OperationRows firstRows() {
         return first().rows();
     }
@@ -87,43 +91,6 @@ public abstract class MultiSlotStore implements OperationStore {
     @Override
     public long publish(Message message) throws RespException {
         return first().publish(message);
-    }
-
-    // The pages of a key are those of pagesOf. These methods serve temporary collections.
-
-    @Override
-    public @Nullable Page read(PageId id) {
-        return first().read(id);
-    }
-
-    @Override
-    public int pageBytes() {
-        return first().pageBytes();
-    }
-
-    @Override
-    public PageId allocate() {
-        return first().allocate();
-    }
-
-    @Override
-    public boolean mayOverwrite(PageId id) {
-        return first().mayOverwrite(id);
-    }
-
-    @Override
-    public void write(PageId id, Page page) {
-        first().write(id, page);
-    }
-
-    @Override
-    public void free(PageId id) {
-        first().free(id);
-    }
-
-    @Override
-    public void freeSubtree(PageId id) {
-        first().freeSubtree(id);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.ringkv.protocol.message.Message;
 import io.ringkv.redis.command.KeyFilter;
 import io.ringkv.redis.tree.Page;
 import io.ringkv.redis.tree.PageId;
+import io.ringkv.redis.tree.PageStore;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.script.StoppedException;
 
@@ -20,7 +21,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Shows the rows of one operation to Redis commands, and stops a command that exceeds the operation's budget. */
-public final class RowKeyStore implements OperationStore {
+public final class RowKeyStore implements OperationStore, PageStore {
 
     private static final int BYTES_PER_STEP = 1_024;
     private static final int COMPARED_BYTES_PER_STEP = 64;
@@ -125,6 +126,16 @@ public final class RowKeyStore implements OperationStore {
     }
 
     @Override
+    public PageStore pagesOf(byte[] key) {
+        return this;
+    }
+
+    @Override
+    public PageStore firstPages() {
+        return this;
+    }
+
+    @Override
     public OperationRows firstRows() {
         return rows;
     }
@@ -151,6 +162,11 @@ public final class RowKeyStore implements OperationStore {
     @Override
     public int valueBytesMax() {
         return limits.protocol().valueBytesMax();
+    }
+
+    @Override
+    public int format() {
+        return limits.format();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.execution.buffer;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.protocol.record.Version;
@@ -11,7 +12,7 @@ import io.ringkv.redis.tree.PageId;
  *
  * @param purged the slot's purge mark: tombstones up to this version are purged
  * @param pagesAllocated how many page ids of this position earlier operations have used
- * @param keys the number of keys in the slot; known only on its primary
+ * @param keys the number of keys in a slot that is a whole database; known only on its primary
  */
 public record SlotLogPosition(
         int slot,
@@ -32,13 +33,13 @@ public record SlotLogPosition(
 
     public static SlotLogPosition of(PrimaryRole role) {
         return new SlotLogPosition(
-                role.slot().number(),
+                role.slotNumber(),
                 role.term(),
                 role.lastSequence(),
                 role.slot().watermarks().purged(),
                 role.rules(),
                 0,
-                role.slot().counts().keys());
+                role.slotNumber() < Slots.COUNT ? 0 : role.slot().counts().keys());
     }
 
     /** Whether this is still the end of the slot's log, and the role still serves the slot. */

@@ -58,13 +58,10 @@ public final class KeyPrefetch {
         for (int i = 0; i < count; i++) {
             read += keyRoles[i].prefetch() + accessTimes.prefetch(keys[i]);
         }
-        rows.prefetch(keys, count);
+        boolean mayAddKeys = rows.prefetch(keys, count) > 0;
         for (int i = 0; i < count; i++) {
-            read += switch (uses[i]) {
-                case READ -> 0;
-                case WRITE -> keyRoles[i].slot().prefetch();
-                case WRITE_AND_REPLY -> keyRoles[i].prefetchForWrite();
-            };
+            read += uses[i] == Use.READ ? 0 : keyRoles[i].slot().prefetch(mayAddKeys);
+            read += uses[i] == Use.WRITE_AND_REPLY ? keyRoles[i].prefetchForCommit() : 0;
         }
         sink += read;
         Arrays.fill(keys, 0, count, null);

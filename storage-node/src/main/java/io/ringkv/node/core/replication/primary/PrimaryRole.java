@@ -209,6 +209,7 @@ public final class PrimaryRole extends WriteQuorum {
 
     public void followers(List<Follower> all) {
         followers = List.copyOf(all);
+        slot.isOnlyReplica(all.isEmpty());
     }
 
     void followerSynced(Follower follower) {
@@ -333,9 +334,9 @@ public final class PrimaryRole extends WriteQuorum {
                 + lastWriteNumber;
     }
 
-    /** Prefetches the other objects that a write needs. */
-    public long prefetchForWrite() {
-        long read = slot.prefetch() + prefetchForReply();
+    /** Prefetches the other objects that the commit of a write needs. */
+    public long prefetchForCommit() {
+        long read = prefetchForReply();
         for (int i = 0; group == null && i < followers.size(); i++) {
             read += followers.get(i).matchSequence() + followers.get(i).state().ordinal();
         }

@@ -72,6 +72,7 @@ public final class RoleTable {
 
     void end(PrimaryRole role) {
         bySlot[role.slot().number()] = null;
+        role.slot().isOnlyReplica(false);
         role.slot().counts().leaveTotals();
     }
 

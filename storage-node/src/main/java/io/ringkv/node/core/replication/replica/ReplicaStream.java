@@ -178,7 +178,8 @@ public final class ReplicaStream implements StatsSource {
     /** In this short loop the cache misses of many slots overlap. */
     private void prefetch(List<ReplicatedRecord> records) {
         for (int i = 0; i < records.size(); i++) {
-            prefetchSink += slots.get(records.get(i).slot()).prefetch();
+            prefetchSink +=
+                    slots.get(records.get(i).slot()).prefetch(!records.get(i).replacesLive());
         }
     }
 

@@ -41,7 +41,7 @@ final class DeltaBlocks {
     }
 
     private final int blockBytes;
-    private final DeltaRows stored = new DeltaRows();
+    private final DeltaRows stored = DeltaRows.ofPages();
     private final List<Block> blocks = new ArrayList<>();
     private long oldestBlock = 1;
     private long bytes;

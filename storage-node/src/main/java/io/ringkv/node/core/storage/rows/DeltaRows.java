@@ -8,26 +8,43 @@ import io.ringkv.protocol.record.Bytes;
 
 import java.util.function.Consumer;
 
-/** The stored form of the delta log: a queue of numbered rows. It is read only at startup, and without a scan. */
-final class DeltaRows {
+/** A queue of numbered rows with changes that the store has not applied. It is read only at startup, and without a scan. */
+public final class DeltaRows {
     /** The rows are spread over a few slots, because a store keeps the keys of a large slot sorted. */
     private static final int SLOTS = 64;
 
     /** The key of a row with the range of the numbers. */
     private static final byte[] RANGE_KEY = {};
 
+    private final int firstSlot;
     private long oldest;
     private long next;
 
-    /** Passes on the stored rows, the oldest first. Throws a StoreException if one is missing. */
-    void load(KeyValueStore store, Consumer<byte[]> action) {
-        byte[] range = store.get(RowSpace.DELTA, 0, RANGE_KEY);
-        if (range == null) {
-            return;
+    private DeltaRows(int firstSlot) {
+        this.firstSlot = firstSlot;
+    }
+
+    static DeltaRows ofPages() {
+        return new DeltaRows(0);
+    }
+
+    public static DeltaRows ofSlotStates() {
+        return new DeltaRows(SLOTS);
+    }
+
+    public void loadRange(KeyValueStore store) {
+        byte[] range = store.get(RowSpace.DELTA, firstSlot, RANGE_KEY);
+        if (range != null) {
+            oldest = Bytes.getLong(range, 0);
+            next = Bytes.getLong(range, Long.BYTES);
         }
-        oldest = Bytes.getLong(range, 0);
-        for (next = oldest; next < Bytes.getLong(range, Long.BYTES); next++) {
-            byte[] row = store.get(RowSpace.DELTA, slotOf(next), keyOf(next));
+    }
+
+    /** Passes on the stored rows, the oldest first. Throws a StoreException if one is missing. */
+    public void load(KeyValueStore store, Consumer<byte[]> action) {
+        loadRange(store);
+        for (long number = oldest; number < next; number++) {
+            byte[] row = store.get(RowSpace.DELTA, slotOf(number), keyOf(number));
             if (row == null) {
                 throw new StoreException(
                         StoreException.Kind.CORRUPT,
@@ -38,17 +55,17 @@ final class DeltaRows {
         }
     }
 
-    long size() {
+    public long size() {
         return next - oldest;
     }
 
-    void add(StoreBatch batch, byte[] row) {
+    public void add(StoreBatch batch, byte[] row) {
         batch.put(RowSpace.DELTA, slotOf(next), keyOf(next), row);
         next++;
         saveRange(batch);
     }
 
-    void dropOldest(StoreBatch batch, long count) {
+    public void dropOldest(StoreBatch batch, long count) {
         for (long end = oldest + count; oldest < end; oldest++) {
             batch.delete(RowSpace.DELTA, slotOf(oldest), keyOf(oldest));
         }
@@ -59,11 +76,11 @@ final class DeltaRows {
         byte[] range = new byte[2 * Long.BYTES];
         Bytes.putLong(range, 0, oldest);
         Bytes.putLong(range, Long.BYTES, next);
-        batch.put(RowSpace.DELTA, 0, RANGE_KEY, range);
+        batch.put(RowSpace.DELTA, firstSlot, RANGE_KEY, range);
     }
 
-    private static int slotOf(long number) {
-        return (int) (number % SLOTS);
+    private int slotOf(long number) {
+        return firstSlot + (int) (number % SLOTS);
     }
 
     private static byte[] keyOf(long number) {

@@ -213,8 +213,8 @@ public final class Rows {
         return visible(key, recent != null ? recent : stored(key));
     }
 
-    /** Loads the rows of up to {@link #PREFETCHED_KEYS_MAX} keys into the CPU cache, or else the store's index entries. */
-    public void prefetch(Key[] keys, int count) {
+    /** Loads the rows of up to {@link #PREFETCHED_KEYS_MAX} keys into the CPU cache, or else the store's index entries. Returns the number of the latter. */
+    public int prefetch(Key[] keys, int count) {
         cache.prefetch(keys, count, prefetched);
         int missed = 0;
         for (int i = 0; i < count; i++) {
@@ -227,6 +227,7 @@ public final class Rows {
             store.prefetch(prefetched, uncached, missed);
         }
         Arrays.fill(uncached, 0, missed, null);
+        return missed;
     }
 
     /** Loads what {@link #deltaTo} first needs for this key into the CPU cache. The result is meaningless. */

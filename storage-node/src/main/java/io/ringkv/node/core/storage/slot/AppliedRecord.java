@@ -17,6 +17,16 @@ public final class AppliedRecord {
         Row row = record.row();
         boolean isWatermark = row.isWatermark();
         slot.addToTail(isWatermark ? null : key.bytes());
+        if (isPlain(slot, key, record)) {
+            slot.changed(key);
+            store(rows, key, record, isPrimary);
+            slot.appliedPlain(
+                    row,
+                    digestChange(key, record),
+                    bytesChange(slot, record),
+                    !record.replacesLive());
+            return;
+        }
         if (isWatermark && !row.isFlushMark()) {
             // The cleanup flushes the slot. Flush first, so that the slot state stored
             // with the earlier changes does not include this record.
@@ -40,7 +50,16 @@ public final class AppliedRecord {
                     row.version(), slot.counts().keys() + slot.counts().flushedKeys());
             rows.putSlotMetadata(slot.number(), slot.encodeMetadata());
         } else if (!row.isNote()) {
-            applyRow(rows, slot, key, record, isPrimary);
+            store(rows, key, record, isPrimary);
+            slot.changeDigest(0, digestChange(key, record));
+            slot.changeBytes(bytesChange(slot, record));
+            slot.counts()
+                    .replaced(
+                            key.bytes(),
+                            record.previous(),
+                            record.replacesLive(),
+                            slot.watermarks());
+            slot.added(key, row);
         }
         for (int i = 0; i < record.droppedIds().size(); i++) {
             StoredRequestId droppedId = record.droppedIds().get(i);
@@ -56,8 +75,19 @@ public final class AppliedRecord {
         }
     }
 
-    private static void applyRow(
-            Rows rows, Slot slot, Key key, ReplicatedRecord record, boolean isPrimary) {
+    /** Whether the record overwrites a value or adds a key, and changes no other count. */
+    private static boolean isPlain(Slot slot, Key key, ReplicatedRecord record) {
+        return record.row().isPut()
+                && record.storedId() == null
+                && record.droppedIds().isEmpty()
+                && slot.syncedTerm() != 0
+                && !slot.transferring()
+                && (record.replacesLive()
+                        ? record.previous().compareTo(slot.watermarks().flushed()) >= 0
+                        : record.previous().isNone() && !PageKeys.isReserved(key.bytes()));
+    }
+
+    private static void store(Rows rows, Key key, ReplicatedRecord record, boolean isPrimary) {
         Row row = record.row();
         byte[] delta = record.delta();
         if (delta != null) {
@@ -76,25 +106,27 @@ public final class AppliedRecord {
         if (row.isTombstone()) {
             rows.indexTombstone(key, row.version(), true);
         }
-        slot.changeDigest(SlotDigest.of(key, record.previous()), SlotDigest.of(key, row.version()));
-        long added = (long) key.bytes().length + row.bytes().length;
-        slot.changeBytes(added - replacedBytes(slot, record));
-        slot.counts()
-                .replaced(key.bytes(), record.previous(), record.replacesLive(), slot.watermarks());
-        slot.added(key, row);
+    }
+
+    private static long digestChange(Key key, ReplicatedRecord record) {
+        return SlotDigest.of(key, record.row().version()) - SlotDigest.of(key, record.previous());
     }
 
     /**
      * If the record does not carry the replaced row's length, the slot's mean row size is used until the next scan
      * corrects the sum.
      */
-    private static long replacedBytes(Slot slot, ReplicatedRecord record) {
+    private static long bytesChange(Slot slot, ReplicatedRecord record) {
+        long added = (long) record.key().length + record.row().bytes().length;
         if (record.previous().isNone()) {
-            return 0;
+            return added;
         }
-        long rows = slot.counts().liveRows() + slot.counts().tombstones();
         return record.replacedBytes() == ReplicatedRecord.UNKNOWN_LENGTH
-                ? slot.bytes() / Math.max(1, rows)
-                : record.key().length + record.replacedBytes();
+                ? added
+                        - slot.bytes()
+                                / Math.max(
+                                        1,
+                                        slot.counts().liveRows() + slot.counts().tombstones())
+                : added - record.key().length - record.replacedBytes();
     }
 }

@@ -8,6 +8,8 @@ import java.util.function.IntConsumer;
 
 /** Tracks the numbers of the slots that have changed, until a consumer takes them. */
 public final class DirtySlots {
+    final StateJournal journal = new StateJournal();
+
     private final BitSet metadataChanged = new BitSet(SlotSet.SLOTS);
     private final BitSet flushed = new BitSet(SlotSet.SLOTS);
     private final BitSet unsaved = new BitSet(SlotSet.SLOTS);
@@ -28,6 +30,14 @@ public final class DirtySlots {
         if (!unsaved.get(slot)) {
             unsaved.set(slot);
             unsavedList[count++] = slot;
+        }
+    }
+
+    /** Like {@link #changed}, for a write that has changed only this and the position. */
+    void written(Slot slot, long digestChange, long bytesChange, boolean isNewKey) {
+        if (!unsaved.get(slot.number())
+                && !journal.tryAdd(slot, count, digestChange, bytesChange, isNewKey)) {
+            changed(slot.number());
         }
     }
 

@@ -36,6 +36,7 @@ public final class Slot {
     private long syncedTerm;
     private long position;
     private @Nullable LogTail tail;
+    private boolean isOnlyReplica;
     private long newestChange = LogTail.NONE;
     private boolean transferring;
     private long transferTerm;
@@ -135,10 +136,17 @@ public final class Slot {
      * @param key the key that changes; null for none
      */
     public void addToTail(byte @Nullable [] key) {
-        if (tail != null && syncedTerm != 0) {
+        if (isOnlyReplica) {
+            clearTail();
+        } else if (tail != null && syncedTerm != 0) {
             long term = transferring ? LogTail.NO_TERM : syncedTerm;
             newestChange = tail.append(newestChange, term, position, key);
         }
+    }
+
+    /** Without other replicas, nobody can catch up from the tail. */
+    public void isOnlyReplica(boolean isOnly) {
+        isOnlyReplica = isOnly;
     }
 
     /** Call this when keys change without being added to the tail. */
@@ -153,6 +161,32 @@ public final class Slot {
     void applied(long sequence) {
         position = sequence;
         changes.changed(number);
+    }
+
+    /** Counts the next record, whose row replaces a value or belongs to a new key. An overwrite does not even read the counts. */
+    void appliedPlain(Row row, long digestChange, long bytesChange, boolean isNewKey) {
+        position = row.sequence();
+        addWrite(digestChange, bytesChange, isNewKey);
+        if (row.nextExpiryMs() != Row.NEVER && counts.addExpiry(row.nextExpiryMs())) {
+            changes.changed(number);
+        } else {
+            changes.written(this, digestChange, bytesChange, isNewKey);
+        }
+    }
+
+    void restoreWrite(Version version, long digestChange, long bytesChange, boolean isNewKey) {
+        position = version.term() == syncedTerm ? version.sequence() : position;
+        addWrite(digestChange, bytesChange, isNewKey);
+        changes.changed(number);
+    }
+
+    private void addWrite(long digestChange, long bytesChange, boolean isNewKey) {
+        digest += digestChange;
+        bytes += bytesChange;
+        totalBytes.add(bytesChange);
+        if (isNewKey) {
+            counts.addKey();
+        }
     }
 
     /** Whether this disk has no data of the slot and was never in sync with it. */
@@ -332,6 +366,7 @@ public final class Slot {
     public void counts(SlotCounts counted) {
         counts.leaveTotals();
         counts = counted;
+        changes.changed(number);
     }
 
     /** Counts a row that was just written. {@link SlotCounts#replaced} takes the replaced row out of the counts. */
@@ -387,8 +422,8 @@ public final class Slot {
     }
 
     /** Loads the fields that a write changes into the CPU cache. The result is meaningless. */
-    public long prefetch() {
-        return number + newestChange + digest + counts.prefetch() + watermarks.floorMs();
+    public long prefetch(boolean withCounts) {
+        return number + syncedTerm + (withCounts ? counts.prefetch() : 0) + watermarks.floorMs();
     }
 
     public SlotReport report() {

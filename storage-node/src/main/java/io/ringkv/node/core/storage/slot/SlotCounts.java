@@ -129,11 +129,26 @@ public final class SlotCounts {
         } else {
             addLive(key, row.isBelow(marks.flushed()), 1);
             if (row.nextExpiryMs() != Row.NEVER) {
-                firstExpiryMs = Math.min(firstExpiryMs, row.nextExpiryMs());
-                firstWrittenExpiryMs = Math.min(firstWrittenExpiryMs, row.nextExpiryMs());
-                expiringWrites++;
+                addExpiry(row.nextExpiryMs());
             }
         }
+    }
+
+    void addKey() {
+        leaveTotals();
+        keys++;
+    }
+
+    /** Returns whether this is the new first expiry. */
+    boolean addExpiry(long expiryMs) {
+        firstWrittenExpiryMs = Math.min(firstWrittenExpiryMs, expiryMs);
+        expiringWrites++;
+        if (expiryMs >= firstExpiryMs) {
+            return false;
+        }
+        leaveTotals();
+        firstExpiryMs = expiryMs;
+        return true;
     }
 
     /** @param version {@link Version#NONE} if there was no row */

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.storage.slot;
 
 import io.ringkv.protocol.record.Bytes;
+import io.ringkv.redis.tree.Varints;
 
 /**
  * The row that persists a slot's state other than its metadata (synced term, position and watermarks). Most numbers are
@@ -28,7 +29,7 @@ record SlotState(
         long garbageLists,
         long flushedKeys) {
     private static final int NUMBERS = 13;
-    private static final int NUMBER_BYTES_MAX = 10;
+    static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
     /** Writes the slot's row to a buffer of {@link #BYTES_MAX} bytes, and returns its length. */
@@ -38,44 +39,30 @@ record SlotState(
         boolean hasIds = sessions.oldestMs() != Long.MAX_VALUE;
         Bytes.putLong(buffer, 0, slot.digest() - SlotDigest.of(slot.watermarks()));
         int end = Long.BYTES;
-        end = put(buffer, end, slot.syncedTerm());
-        end = put(buffer, end, slot.position());
-        end = put(buffer, end, slot.bytes());
-        end = put(buffer, end, counts.keys());
-        end = put(buffer, end, counts.tombstones());
-        end = put(buffer, end, counts.unpurged());
-        end = put(
+        end = Varints.put(buffer, end, slot.syncedTerm());
+        end = Varints.put(buffer, end, slot.position());
+        end = Varints.put(buffer, end, slot.bytes());
+        end = Varints.put(buffer, end, counts.keys());
+        end = Varints.put(buffer, end, counts.tombstones());
+        end = Varints.put(buffer, end, counts.unpurged());
+        end = Varints.put(
                 buffer, end, counts.firstExpiryMs() == Long.MAX_VALUE ? 0 : counts.firstExpiryMs());
-        end = put(buffer, end, sessions.ids());
-        end = put(buffer, end, hasIds ? sessions.oldestMs() : 0);
-        end = put(buffer, end, hasIds ? sessions.newestMs() + 1 : 0);
+        end = Varints.put(buffer, end, sessions.ids());
+        end = Varints.put(buffer, end, hasIds ? sessions.oldestMs() : 0);
+        end = Varints.put(buffer, end, hasIds ? sessions.newestMs() + 1 : 0);
         if (counts.pages() > 0 || counts.flushedKeys() > 0) {
-            end = put(buffer, put(buffer, end, counts.pages()), counts.garbageLists());
+            end = Varints.put(
+                    buffer, Varints.put(buffer, end, counts.pages()), counts.garbageLists());
         }
-        return counts.flushedKeys() > 0 ? put(buffer, end, counts.flushedKeys()) : end;
-    }
-
-    private static int put(byte[] to, int at, long number) {
-        int next = at;
-        long rest = number;
-        while ((rest & ~0x7fL) != 0) {
-            to[next++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        to[next++] = (byte) rest;
-        return next;
+        return counts.flushedKeys() > 0 ? Varints.put(buffer, end, counts.flushedKeys()) : end;
     }
 
     static SlotState decode(byte[] row) {
         long[] numbers = new long[NUMBERS];
         int at = Long.BYTES;
         for (int i = 0; i < NUMBERS && at < row.length; i++) {
-            int shift = 0;
-            while (row[at] < 0) {
-                numbers[i] |= (row[at++] & 0x7fL) << shift;
-                shift += 7;
-            }
-            numbers[i] |= (long) row[at++] << shift;
+            numbers[i] = Varints.get(row, at);
+            at = Varints.skip(row, at);
         }
         return new SlotState(
                 numbers[0],

@@ -5,9 +5,11 @@ import io.ringkv.node.port.KeyValueStore;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.node.port.StoreBatch;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Persists the states of slots, in stores where a small row is cheap. Each batch includes the states of all slots that
- * it changes, so startup reads only these and no data rows.
+ * it changes, or their entries in the {@link StateJournal}. So startup reads only these and no data rows.
  */
 final class SlotStates {
     private static final byte[] STATE_KEY = {'s'};
@@ -46,6 +48,7 @@ final class SlotStates {
             }
             isComplete = false;
         }
+        @Nullable SlotState[] states = new SlotState[slots.length];
         for (int i = 0; isComplete && i < slots.length; i++) {
             byte[] metadata = store.get(RowSpace.SLOT, i, Rows.metadataKey());
             if (metadata != null) {
@@ -53,8 +56,13 @@ final class SlotStates {
             }
             byte[] state = store.get(RowSpace.SLOT, i, STATE_KEY);
             if (state != null) {
-                slots[i].restore(SlotState.decode(state));
+                SlotState decoded = SlotState.decode(state);
+                slots[i].restore(decoded);
+                states[i] = decoded;
             }
+        }
+        if (isComplete) {
+            changes.journal.replay(store, slots, states);
         }
         return isComplete;
     }
@@ -62,6 +70,7 @@ final class SlotStates {
     /** Makes the next batch store the states of all slots, because the stored ones may be wrong. */
     void markAllUnsaved(KeyValueStore store) {
         isComplete = false;
+        changes.journal.discard(store);
         for (int i = 0; store.writesSlotStatePerBatch() && i < slots.length; i++) {
             changes.changed(i);
         }
@@ -69,11 +78,12 @@ final class SlotStates {
 
     /** Adds the states of all slots that have changed since the last batch. */
     void addTo(StoreBatch batch) {
+        changes.journal.addTo(batch, changes::changed);
         int[] unsaved = changes.takeUnsaved();
         for (int from = 0; from < unsaved.length; from += PREFETCHED_SLOTS) {
             int to = Math.min(unsaved.length, from + PREFETCHED_SLOTS);
             for (int i = from; i < to; i++) {
-                prefetchSink += slots[unsaved[i]].prefetch();
+                prefetchSink += slots[unsaved[i]].prefetch(true);
             }
             for (int i = from; i < to; i++) {
                 addTo(batch, slots[unsaved[i]]);

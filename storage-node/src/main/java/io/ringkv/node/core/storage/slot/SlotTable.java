@@ -157,6 +157,11 @@ public final class SlotTable {
         return changes.takeMetadataChanges();
     }
 
+    /** @param bytesMax the size of the {@link StateJournal}; 0 while the previous release must be able to read the store */
+    public void limitJournal(long bytesMax) {
+        changes.journal.limitTo(bytesMax);
+    }
+
     /** Adds the states of changed slots to a batch, for a store that persists them. */
     public void addStatesTo(StoreBatch batch) {
         states.addTo(batch);

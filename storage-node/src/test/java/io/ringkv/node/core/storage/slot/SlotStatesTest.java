@@ -6,6 +6,7 @@ import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.model.record.RequestResult;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredRequestId;
+import io.ringkv.node.core.storage.rows.DeltaRows;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.port.KeyCursor;
@@ -23,6 +24,9 @@ import io.ringkv.protocol.view.SlotSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +36,7 @@ import java.util.SplittableRandom;
 @Tag("thorough")
 class SlotStatesTest {
     private static final int TERM = 5;
+    private static final long LONG_JOURNAL = 500_000;
     private static final List<Integer> SLOTS = List.of(0, 7, 16_384);
 
     private final MemoryStore memory = new MemoryStore();
@@ -212,8 +217,16 @@ class SlotStatesTest {
         return stateOf;
     }
 
-    @Test
-    void a_start_restores_the_states_and_reads_no_rows() {
+    private long journalRows() {
+        DeltaRows journal = DeltaRows.ofSlotStates();
+        journal.loadRange(memory);
+        return journal.size();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 200, LONG_JOURNAL})
+    void a_start_restores_the_states_and_reads_no_rows(long journalBytes) {
+        slots.limitJournal(journalBytes);
         writeRandomRecords();
         fullScans = 0;
         SlotTable restored = SlotTable.load(store, StoreHealth.INTACT);
@@ -222,9 +235,37 @@ class SlotStatesTest {
                 assertThat(stateOf(restored.get(number))).isEqualTo(stateOf(slots.get(number))));
     }
 
+    /** The previous release would ignore it. */
+    @Test
+    void there_is_no_journal_by_default() {
+        writeRandomRecords();
+        assertThat(journalRows()).isZero();
+    }
+
+    @Test
+    void checkpoints_keep_the_journal_short() {
+        slots.limitJournal(200);
+        writeRandomRecords();
+        assertThat(journalRows()).isLessThan(10);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INTACT", "SUSPECT"})
+    void the_first_batch_after_a_start_deletes_the_journal(StoreHealth health) {
+        slots.limitJournal(LONG_JOURNAL);
+        writeRandomRecords();
+        assertThat(journalRows()).isGreaterThan(30);
+        slots = SlotTable.load(store, health);
+        rows = newRows();
+        rows.putSlotMetadata(0, slots.get(0).encodeMetadata());
+        rows.flush();
+        assertThat(journalRows()).isZero();
+    }
+
     /** Otherwise the slot would have the same digest as the other replicas, and never get the lost row back. */
     @Test
     void a_suspect_store_recomputes_its_states_from_the_rows() {
+        slots.limitJournal(LONG_JOURNAL);
         writeRandomRecords();
         try (StoreBatch batch = memory.newBatch();
                 RowCursor rows = memory.scan(RowSpace.DATA, 7, null)) {
