@@ -61,7 +61,7 @@ final class DeltaBlocks {
 
     /** Reads the stored entries, and passes on their addresses in order. */
     void load(KeyValueStore store, LongConsumer action) {
-        stored.load(store, row -> {
+        stored.load(store, (row, number) -> {
             Block block = open == null || !fits(open, row.length) ? addBlock(row.length) : open;
             long first = end();
             System.arraycopy(row, 0, block.bytes, block.filled, row.length);

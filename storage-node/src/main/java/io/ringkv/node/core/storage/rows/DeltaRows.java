@@ -6,7 +6,7 @@ import io.ringkv.node.port.StoreBatch;
 import io.ringkv.node.port.StoreException;
 import io.ringkv.protocol.record.Bytes;
 
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /** A queue of numbered rows with changes that the store has not applied. It is read only at startup, and without a scan. */
 public final class DeltaRows {
@@ -40,8 +40,8 @@ public final class DeltaRows {
         }
     }
 
-    /** Passes on the stored rows, the oldest first. Throws a StoreException if one is missing. */
-    public void load(KeyValueStore store, Consumer<byte[]> action) {
+    /** Passes on the stored rows with their numbers, the oldest first. Throws a StoreException if one is missing. */
+    public void load(KeyValueStore store, ObjLongConsumer<byte[]> action) {
         loadRange(store);
         for (long number = oldest; number < next; number++) {
             byte[] row = store.get(RowSpace.DELTA, slotOf(number), keyOf(number));
@@ -51,8 +51,12 @@ public final class DeltaRows {
                         "the store has lost a row of its delta log",
                         null);
             }
-            action.accept(row);
+            action.accept(row, number);
         }
+    }
+
+    public long nextNumber() {
+        return next;
     }
 
     public long size() {

@@ -12,6 +12,7 @@ import io.ringkv.redis.tree.Varints;
  * @param firstExpiryMs 0 if no value expires
  * @param oldestSessionMs when the oldest session with a stored request id started
  * @param sessionsEndMs 1 ms after the newest of these sessions started; 0 if no request id is stored
+ * @param journalRow the number of the first row of the {@link StateJournal} that is newer than this state
  */
 record SlotState(
         long term,
@@ -27,13 +28,14 @@ record SlotState(
         long sessionsEndMs,
         long pages,
         long garbageLists,
-        long flushedKeys) {
-    private static final int NUMBERS = 13;
+        long flushedKeys,
+        long journalRow) {
+    private static final int NUMBERS = 14;
     static final int NUMBER_BYTES_MAX = 10;
     static final int BYTES_MAX = Long.BYTES + NUMBERS * NUMBER_BYTES_MAX;
 
     /** Writes the slot's row to a buffer of {@link #BYTES_MAX} bytes, and returns its length. */
-    static int encode(Slot slot, byte[] buffer) {
+    static int encode(Slot slot, long journalRow, byte[] buffer) {
         SlotCounts counts = slot.counts();
         StoredSessions sessions = slot.storedSessions();
         boolean hasIds = sessions.oldestMs() != Long.MAX_VALUE;
@@ -50,11 +52,10 @@ record SlotState(
         end = Varints.put(buffer, end, sessions.ids());
         end = Varints.put(buffer, end, hasIds ? sessions.oldestMs() : 0);
         end = Varints.put(buffer, end, hasIds ? sessions.newestMs() + 1 : 0);
-        if (counts.pages() > 0 || counts.flushedKeys() > 0) {
-            end = Varints.put(
-                    buffer, Varints.put(buffer, end, counts.pages()), counts.garbageLists());
-        }
-        return counts.flushedKeys() > 0 ? Varints.put(buffer, end, counts.flushedKeys()) : end;
+        end = Varints.put(buffer, end, counts.pages());
+        end = Varints.put(buffer, end, counts.garbageLists());
+        end = Varints.put(buffer, end, counts.flushedKeys());
+        return journalRow > 0 ? Varints.put(buffer, end, journalRow) : end;
     }
 
     static SlotState decode(byte[] row) {
@@ -78,6 +79,7 @@ record SlotState(
                 numbers[9],
                 numbers[10],
                 numbers[11],
-                numbers[12]);
+                numbers[12],
+                numbers[13]);
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class SlotStates {
     private static final byte[] STATE_KEY = {'s'};
 
-    /** A marker row in slot 0. While it exists, the stored state of every non-empty slot is current. */
+    /** A marker row in slot 0. While it exists, the stored states and the journal cover every non-empty slot. */
     private static final byte[] COMPLETE_KEY = {'c'};
 
     private static final byte[] NO_ROW = {};
@@ -104,7 +104,7 @@ final class SlotStates {
                     slot.number(),
                     STATE_KEY,
                     buffer,
-                    SlotState.encode(slot, buffer));
+                    SlotState.encode(slot, changes.journal.nextRow(), buffer));
         }
     }
 }

@@ -19,13 +19,13 @@ import java.util.function.IntConsumer;
  * of the time of an {@code MSET}. It gets one row of entries instead, and startup adds those to the stored states that are older. Once the
  * journal is long, a <em>checkpoint</em> stores the states of its slots over the next batches, and then deletes its rows.
  *
- * <p>An entry is {@code slot, with the highest bit for a new key 2 | change of the digest 8 | term | position | change of the bytes}. The last
- * three are varints, and the sign of the last is in its lowest bit.
+ * <p>An entry is {@code slot, with the highest bit for a new key 2 | change of the digest 8 | position | change of the bytes}. The last
+ * two are varints, and the sign of the last is in its lowest bit.
  */
 final class StateJournal {
     private static final int NEW_KEY = 1 << 15;
     private static final int VARINTS_AT = Short.BYTES + Long.BYTES;
-    private static final int ENTRY_BYTES_MAX = VARINTS_AT + 3 * SlotState.NUMBER_BYTES_MAX;
+    private static final int ENTRY_BYTES_MAX = VARINTS_AT + 2 * SlotState.NUMBER_BYTES_MAX;
 
     /** Startup reads the rows one by one, so each counts as this many bytes more. */
     private static final int ROW_BYTES = 1 << 10;
@@ -71,10 +71,14 @@ final class StateJournal {
         journaled.set(lastSlot);
         Bytes.putShort(entries, length, lastSlot | (isNewKey ? NEW_KEY : 0));
         Bytes.putLong(entries, length + Short.BYTES, digestChange);
-        length = Varints.put(entries, length + VARINTS_AT, slot.syncedTerm());
-        length = Varints.put(entries, length, slot.position());
+        length = Varints.put(entries, length + VARINTS_AT, slot.position());
         length = Varints.put(entries, length, bytesChange << 1 ^ bytesChange >> 63);
         return true;
+    }
+
+    /** A stored state names this row. Log positions cannot tell which is newer, because a recovery may take a slot back within its term. */
+    long nextRow() {
+        return stored.nextNumber();
     }
 
     /** @param mustSave gets the slots whose states the same batch must store */
@@ -115,18 +119,14 @@ final class StateJournal {
      * @param states those that the slots have been restored from; null for none
      */
     void replay(KeyValueStore store, Slot[] slots, @Nullable SlotState[] states) {
-        stored.load(store, row -> {
+        stored.load(store, (row, number) -> {
             for (int at = 0; at < row.length; ) {
                 int slot = Bytes.getShort(row, at) & ~NEW_KEY;
-                int positionAt = Varints.skip(row, at + VARINTS_AT);
-                int changeAt = Varints.skip(row, positionAt);
-                Version version = new Version(
-                        Varints.get(row, at + VARINTS_AT), Varints.get(row, positionAt));
+                int changeAt = Varints.skip(row, at + VARINTS_AT);
                 long change = Varints.get(row, changeAt);
                 SlotState state = states[slot];
-                if (state != null
-                        && version.term() == state.term()
-                        && version.sequence() > state.position()) {
+                if (state != null && number >= state.journalRow()) {
+                    Version version = new Version(state.term(), Varints.get(row, at + VARINTS_AT));
                     slots[slot].restoreWrite(
                             version,
                             Bytes.getLong(row, at + Short.BYTES),

@@ -235,6 +235,19 @@ class SlotStatesTest {
                 assertThat(stateOf(restored.get(number))).isEqualTo(stateOf(slots.get(number))));
     }
 
+    /** A recovery may fetch a slot from a replica that is behind this one in the same term. */
+    @Test
+    void the_journal_does_not_bring_back_writes_that_a_transfer_has_undone() {
+        slots.limitJournal(LONG_JOURNAL);
+        writeRandomRecords();
+        Slot slot = slots.get(7);
+        slot.markSynced(TERM, 1);
+        rows.putSlotMetadata(7, slot.encodeMetadata());
+        rows.flush();
+        assertThat(stateOf(SlotTable.load(store, StoreHealth.INTACT).get(7)))
+                .isEqualTo(stateOf(slot));
+    }
+
     /** The previous release would ignore it. */
     @Test
     void there_is_no_journal_by_default() {
