@@ -175,7 +175,8 @@ final class RequestLine {
     private void checkControlBytes(byte[] bytes, int from, int to) {
         for (int i = from; i < to; i++) {
             byte b = bytes[i];
-            if (b >= 0 && b < ' ' && b != '\t' || b == 0x7F) {
+            // One comparison passes all printable ASCII.
+            if ((byte) (b + 1) <= ' ' && b >= 0 && b != '\t') {
                 fail(
                         SYNTAX,
                         "byte " + (i - from + 1) + " of the line is " + PrintableText.control(b)

@@ -6,7 +6,8 @@ import io.ringkv.redis.request.Action;
 import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -41,16 +42,18 @@ public final class TransactionPrefixes {
     }
 
     private void count(long now, int database, List<byte[]> keys) {
-        keys.stream()
-                .limit(KEYS_MAX)
-                .map(key -> new String(prefixOf(key), StandardCharsets.ISO_8859_1))
-                .distinct()
-                .forEach(prefix -> prefixes.count(
-                        now, database, prefix.getBytes(StandardCharsets.ISO_8859_1)));
+        List<ByteBuffer> counted = new ArrayList<>(2);
+        for (int i = 0; i < Math.min(KEYS_MAX, keys.size()); i++) {
+            ByteBuffer prefix = ByteBuffer.wrap(keys.get(i), 0, prefixLength(keys.get(i)));
+            if (!counted.contains(prefix)) {
+                counted.add(prefix);
+                prefixes.count(now, database, Arrays.copyOf(keys.get(i), prefix.remaining()));
+            }
+        }
     }
 
     /** A prefix ends after the first colon, or before a digit, which probably begins an id. */
-    private static byte[] prefixOf(byte[] key) {
+    private static int prefixLength(byte[] key) {
         int limit = Math.min(key.length, PREFIX_BYTES_MAX);
         int length = Math.min(1, limit);
         while (length < limit
@@ -58,7 +61,7 @@ public final class TransactionPrefixes {
                 && (key[length] < '0' || key[length] > '9')) {
             length++;
         }
-        return Arrays.copyOf(key, length);
+        return length;
     }
 
     public Reply reply(long now) {

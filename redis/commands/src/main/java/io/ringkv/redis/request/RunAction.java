@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Consecutive Redis commands or verbs of one connection, on keys of one database. They take effect in order. Only a primary of
- * the whole database executes a run, wholly or not at all. Otherwise its client's node splits it.
+ * Consecutive Redis commands or verbs of one connection, on keys of one database. They take effect in order. A primary executes a
+ * run wholly or not at all. Unless one primary has the whole database, the client's node splits the run.
  *
  * <p>If all parts have succeeded at once, the block of the reply is their output in the client's protocol. If the run was split, the reply has an
  * item for each part. An error applies to all of them.

@@ -100,7 +100,7 @@ final class SlotClaims {
     void hold(PrimaryRole role) {
         waiting.remove(role);
         held.add(role);
-        writes.maintenanceLocks.lock(role.slotNumber());
+        writes.maintenanceLocks.set(role.slotNumber());
     }
 
     boolean holdsAny() {
@@ -126,7 +126,7 @@ final class SlotClaims {
         claim.mustYield = claim.isDelaying;
         claim.isDelaying = false;
         held.remove(role);
-        writes.maintenanceLocks.unlock(role.slotNumber());
+        writes.maintenanceLocks.clear(role.slotNumber());
     }
 
     /** Drops the claims that were not renewed. Writes to a slot that is not locked pay for their work in their own turn. */

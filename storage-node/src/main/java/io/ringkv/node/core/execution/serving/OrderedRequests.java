@@ -354,7 +354,7 @@ final class OrderedRequests {
                 && !pipeline.lacksManager
                 && !views.hasConsistencyGroup()
                 && isReachable(views.view().assignment(Slots.TRANSACTION_LOG))
-                && network.isRedisClient(pipeline.connection);
+                && network.isRedisClient(pipeline.connection & ~STAND_IN);
     }
 
     /** A refusal may concern only one of the requests, such as a write to a full store. They are then sent one by one. */

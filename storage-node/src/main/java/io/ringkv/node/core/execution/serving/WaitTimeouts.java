@@ -3,7 +3,6 @@ package io.ringkv.node.core.execution.serving;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.read.ReadConfirmation;
 import io.ringkv.node.core.execution.write.LongOperations;
-import io.ringkv.node.core.execution.write.MaintenanceLocks;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -12,12 +11,14 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.protocol.view.Assignment;
 import io.ringkv.redis.request.Level;
 
+import java.util.BitSet;
+
 /** Fails requests that timed out while waiting for their slot, with an error that explains the cause. */
 final class WaitTimeouts {
     private final DurableView views;
     private final RoleTable roles;
     private final LongOperations longOperations;
-    private final MaintenanceLocks maintenanceLocks;
+    private final BitSet maintenanceLocks;
     private final PendingIntents intents;
     private final ReadConfirmation reads;
     private final OperationReplies replies;
@@ -42,7 +43,7 @@ final class WaitTimeouts {
     boolean isEvaluating(int slot) {
         PrimaryRole role = roles.of(slot);
         return longOperations.isLocked(slot)
-                || maintenanceLocks.isLocked(slot)
+                || maintenanceLocks.get(slot)
                 || role != null && role.isInTransaction() && intents.count() == 0;
     }
 

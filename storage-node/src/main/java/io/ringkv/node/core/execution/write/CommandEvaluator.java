@@ -89,7 +89,7 @@ public final class CommandEvaluator {
             if (operationRows.limits().inBackground() && mayReplyInChunks(request)) {
                 return joinedIfShort(store, engine.callInChunks(operation.command(), store));
             }
-            return new Decision(operationRows, evaluate(request, store, engine, budget));
+            return new Decision(operationRows, evaluate(request, store, null, engine, budget));
         } catch (StoppedException e) {
             if (store.hasLeftSlot()) {
                 return new Decision(operationRows, LEFT_SLOT);
@@ -104,17 +104,10 @@ public final class CommandEvaluator {
     /**
      * Runs the request, and returns its reply. The store's changes must be discarded unless that is OK. Throws
      * {@link StoppedException} if the budget or the store has stopped the operation.
+     *
+     * @param shared what a command uses, if it has others before or after it
      */
     public static Reply evaluate(
-            DataRequest request,
-            OperationStore store,
-            CommandEngine engine,
-            ExecutionBudget budget) {
-        return evaluate(request, store, null, engine, budget);
-    }
-
-    /** @param shared what a command uses, if it has others before or after it */
-    static Reply evaluate(
             DataRequest request,
             OperationStore store,
             @Nullable Keyspace shared,

@@ -167,9 +167,7 @@ public final class WriteAdmission {
 
     /** Refuses the operation if a replica of its slot has no space for more values. */
     private boolean refuseIfFull(Operation operation, PrimaryRole role) {
-        return diskIsFull() || isOverLimit(role)
-                ? refuseAsFull(operation)
-                : refuseIfBelowReserve(operation, bounds.storeReserveBytes());
+        return !hasSpace(role) && refuseAsFull(operation);
     }
 
     /** Whether the request may need more space. Reads and deletes do not, and a script is judged by its result. */
@@ -214,12 +212,12 @@ public final class WriteAdmission {
 
     /** Refuses an operation that a full store accepts, once half of the reserve is used. */
     boolean refuseIfReserveIsLow(Operation operation) {
-        return refuseIfBelowReserve(operation, bounds.storeReserveBytes() / 2);
+        return isReserveLow() && refuseAsFull(operation);
     }
 
     /** Whether a delete, which is never refused, may add a row for its request id. */
     boolean hasSpaceForIdOfDelete(PrimaryRole role) {
-        return hasSpaceForIds(role) && rows.bytesLeft() >= bounds.storeReserveBytes() / 2;
+        return hasSpaceForIds(role) && !isReserveLow();
     }
 
     /** Checks that the slot can store one more request id. If it cannot, refuses the operation and returns false. */
@@ -280,12 +278,9 @@ public final class WriteAdmission {
         return true;
     }
 
-    /**
-     * Refuses the operation if an in-memory store has less free space than the reserve. Deletes and the writes of other
-     * primaries need the reserve.
-     */
-    private boolean refuseIfBelowReserve(Operation operation, long reserveBytes) {
-        return rows.bytesLeft() < reserveBytes && refuseAsFull(operation);
+    /** An in-memory store keeps a reserve for deletes, and for the writes of other primaries. */
+    private boolean isReserveLow() {
+        return rows.bytesLeft() < bounds.storeReserveBytes() / 2;
     }
 
     /** A delete may follow in the same pipeline, after which a retry must get this reply again (rule R3). */

@@ -17,6 +17,8 @@ import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.storage.slot.KeyLists;
 
+import java.util.BitSet;
+
 /** Builds the components through which a primary reads and writes: the evaluators, the committer, and the log below it. */
 public final class WritePath {
 
@@ -32,7 +34,10 @@ public final class WritePath {
     public final Committer committer;
     public final CommandEngine engine;
     public final LargeReplies largeReplies;
-    public final MaintenanceLocks maintenanceLocks = new MaintenanceLocks();
+
+    /** The slots whose requests wait until maintenance has caught up with their writes. */
+    public final BitSet maintenanceLocks = new BitSet();
+
     public final BackgroundRunner background;
     public final LongOperations longOperations;
     public final ReadCounts readCounts = new ReadCounts();
@@ -87,7 +92,7 @@ public final class WritePath {
     public boolean isBusy(int slot) {
         return longOperations.isLocked(slot)
                 || deferred.isPending(slot)
-                || maintenanceLocks.isLocked(slot);
+                || maintenanceLocks.get(slot);
     }
 
     public void tick(long now) {

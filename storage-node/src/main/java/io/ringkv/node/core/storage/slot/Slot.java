@@ -423,7 +423,11 @@ public final class Slot {
 
     /** Loads the fields that a write changes into the CPU cache. The result is meaningless. */
     public long prefetch(boolean withCounts) {
-        return number + syncedTerm + (withCounts ? counts.prefetch() : 0) + watermarks.floorMs();
+        return number
+                + syncedTerm
+                + digest
+                + (withCounts ? counts.prefetch() : 0)
+                + watermarks.floorMs();
     }
 
     public SlotReport report() {

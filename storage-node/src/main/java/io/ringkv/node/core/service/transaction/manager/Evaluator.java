@@ -143,8 +143,8 @@ final class Evaluator {
                 // A script with random keys would otherwise miss new ones in every pass.
                 services.engine().scripts().seedRandom(transaction.seed);
             }
-            Reply reply =
-                    CommandEvaluator.evaluate(transaction.request, store, services.engine(), run);
+            Reply reply = CommandEvaluator.evaluate(
+                    transaction.request, store, null, services.engine(), run);
             if (!run.hasGuessed) {
                 run.listed.requireUnchanged();
             }
