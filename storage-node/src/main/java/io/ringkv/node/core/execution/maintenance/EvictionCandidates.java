@@ -190,7 +190,6 @@ final class EvictionCandidates {
     Victim best(long now, long nowMs) {
         while (!pool.isEmpty()) {
             Candidate candidate = pool.get(pool.size() - 1);
-            int slot = candidate.role.slot().number();
             Row row = claims.isAvailable(candidate.role)
                     ? rows.peekWithoutValue(candidate.key)
                     : null;

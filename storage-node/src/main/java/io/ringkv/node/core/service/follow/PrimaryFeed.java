@@ -290,7 +290,6 @@ final class PrimaryFeed {
      */
     private Version readNewest(PrimaryRole role, Map<Key, Long> keys) {
         SlotChangeBatch changes = new SlotChangeBatch(role);
-        int slot = role.slot().number();
         Version through = role.newest();
         List<Map.Entry<Key, Long>> oldestFirst = new ArrayList<>(keys.entrySet());
         Collections.reverse(oldestFirst);
