@@ -96,8 +96,8 @@ public final class OperationRows {
 
     private final Audience audience;
     private final List<Entry> written = new ArrayList<>(1);
-    private SlotLogPosition position;
-    private long nowMs;
+    private final SlotLogPosition position;
+    private final long nowMs;
 
     // All keys that have been used, as a linked list
     private @Nullable Entry first;
@@ -166,29 +166,6 @@ public final class OperationRows {
     /** Returns an empty buffer for another slot of the same operation. */
     public OperationRows at(SlotLogPosition other) {
         return new OperationRows(rows, other, nowMs, limits, audience);
-    }
-
-    /** Forgets all that was read and written. */
-    public void clear() {
-        written.clear();
-        dropReadOnlyEntries();
-        pages = null;
-        messages = null;
-        blindWrites = List.of();
-        lastKey = null;
-        highestSequenceRead = 0;
-        bytes = 0;
-        bytesProduced = 0;
-        peakBytes = 0;
-        isFull = false;
-        isForSingleVerb = false;
-        requestId = null;
-    }
-
-    /** Gives a buffer that has been cleared to another operation. */
-    public void moveTo(SlotLogPosition newPosition, long newNowMs) {
-        position = newPosition;
-        nowMs = newNowMs;
     }
 
     /** Makes this the buffer of a single verb. Its row gets the id, and stays a value even if that has expired already. */

@@ -8,14 +8,15 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/** The buffers of an evaluation in all slots but its first. The next evaluation reuses them, because a run needs one for nearly every key. */
+/** The buffers of an evaluation in all slots but its first. A run needs one for nearly every key. */
 final class OtherBuffers {
     private static final int BUCKETS_MIN = 64;
 
     private final List<SlotBuffer> all = new ArrayList<>();
-    private final List<SlotBuffer> unused = new ArrayList<>();
+
     /** The buffers that have been used since the last call of {@link #size}. A script may use hundreds in all. */
     private final List<SlotBuffer> touched = new ArrayList<>();
     /** By the low bits of the slot, each with a chain of further buffers. A map would allocate an entry and an Integer for each. */
@@ -38,10 +39,7 @@ final class OtherBuffers {
 
     /** @param first the buffer of the evaluation's first slot */
     SlotBuffer open(PrimaryRole role, OperationRows first) {
-        SlotLogPosition position = SlotLogPosition.of(role);
-        SlotBuffer buffer = unused.isEmpty()
-                ? new SlotBuffer(role, first.at(position))
-                : unused.remove(unused.size() - 1).reuse(role, position, first.nowMs());
+        SlotBuffer buffer = new SlotBuffer(role, first.at(SlotLogPosition.of(role)));
         if (2 * all.size() + 1 >= buckets.length) {
             buckets = new SlotBuffer[Math.max(BUCKETS_MIN, 4 * buckets.length)];
             all.forEach(this::addToBucket);
@@ -78,11 +76,8 @@ final class OtherBuffers {
     }
 
     void clear() {
-        for (int i = 0; i < all.size(); i++) {
-            SlotBuffer buffer = all.get(i);
-            buckets[buffer.slot & buckets.length - 1] = null;
-            buffer.rows.clear();
-            unused.add(buffer);
+        if (!all.isEmpty()) {
+            Arrays.fill(buckets, null);
         }
         all.clear();
         touched.clear();

@@ -2,7 +2,6 @@ package io.ringkv.node.core.execution.write;
 
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
-import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.node.core.execution.buffer.WriteSize;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 
@@ -13,8 +12,8 @@ import java.util.List;
 /** What an operation has read and written in one slot. */
 final class SlotBuffer {
     final OperationRows rows;
-    PrimaryRole role;
-    int slot;
+    final PrimaryRole role;
+    final int slot;
 
     @Nullable
     SlotBuffer nextInBucket;
@@ -33,17 +32,6 @@ final class SlotBuffer {
         this.role = role;
         this.slot = role.slotNumber();
         this.rows = rows;
-    }
-
-    /** Moves a buffer whose rows have been cleared to another slot and time. */
-    SlotBuffer reuse(PrimaryRole newRole, SlotLogPosition position, long nowMs) {
-        role = newRole;
-        slot = newRole.slotNumber();
-        rows.moveTo(position, nowMs);
-        pages = null;
-        counted = WriteSize.NONE;
-        isTouched = false;
-        return this;
     }
 
     static boolean isAnyWritten(List<SlotBuffer> slots) {
