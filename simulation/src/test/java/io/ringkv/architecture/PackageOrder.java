@@ -32,6 +32,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                     layer("replication", "replica", "primary", "scrub", "recovery", "move"),
                     layer(
                             "execution",
+                            "context",
                             "buffer",
                             "script",
                             "read",
