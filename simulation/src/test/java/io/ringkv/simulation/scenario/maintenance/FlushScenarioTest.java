@@ -118,6 +118,16 @@ class FlushScenarioTest {
         awaitOnlyStored(3);
     }
 
+    @Test
+    @Tag("slow")
+    void only_new_keys_are_listed_while_the_flushed_ones_are_stored() {
+        fill(1);
+        assertThat(run(other, "FLUSHDB", "MSET b 1 a 1 c 1", "DEL b c", "RANDOMKEY", "KEYS *"))
+                .containsExactly("OK", "OK", "2", "a", "[a]");
+        assertThat(storedKeys(primary)).isGreaterThan(1);
+        awaitOnlyStored(1);
+    }
+
     @ParameterizedTest
     @ValueSource(doubles = {0.0005, 0.002, 0.01, 0.05})
     @Tag("slow")

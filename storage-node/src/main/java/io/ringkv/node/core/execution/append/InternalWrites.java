@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 /** Appends the changes that no client of this primary waits for: its own maintenance, and the steps of cross-slot transactions. */
 public final class InternalWrites {
 
-    private static final Key NO_KEY = new Key(0, new byte[0]);
+    private static final byte[] NO_KEY = {};
 
     private final Rows rows;
     private final SlotLog log;
@@ -131,9 +131,9 @@ public final class InternalWrites {
         }
         LogEntry entry = log.newEntry(role);
         Row row = isFloor
-                ? Row.floor(slot, NO_KEY.bytes(), entry.nextVersion(), watermarks.floorMs())
-                : Row.purge(slot, NO_KEY.bytes(), entry.nextVersion(), watermarks.purged());
-        entry.addRow(NO_KEY, null, row);
+                ? Row.floor(slot, NO_KEY, entry.nextVersion(), watermarks.floorMs())
+                : Row.purge(slot, NO_KEY, entry.nextVersion(), watermarks.purged());
+        entry.addRow(new Key(slot, NO_KEY), null, row);
         log.append(entry);
     }
 
@@ -155,9 +155,9 @@ public final class InternalWrites {
         LogEntry entry = log.newEntry(role);
         if (changes.flushes()) {
             entry.addRow(
-                    NO_KEY,
+                    new Key(role.slotNumber(), NO_KEY),
                     null,
-                    Row.flushMark(role.slotNumber(), NO_KEY.bytes(), entry.nextVersion()));
+                    Row.flushMark(role.slotNumber(), NO_KEY, entry.nextVersion()));
             flushed.add(role);
         }
         addRows(entry, changes.rows());

@@ -184,6 +184,7 @@ public final class LogEntry implements ReplyCache.Replicated {
     }
 
     private void add(Key key, @Nullable Row previous, Row row, @Nullable StoredRequestId storedId) {
+        InvariantViolation.require(key.slot() == role.slotNumber(), "a key is logged in its slot");
         if (firstKey == null) {
             firstKey = key;
         } else {
