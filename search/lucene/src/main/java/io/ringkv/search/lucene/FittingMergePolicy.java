@@ -7,7 +7,7 @@ import org.apache.lucene.index.SegmentCommitInfo;
 import org.apache.lucene.index.SegmentInfos;
 
 import java.io.IOException;
-import java.util.Collection;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Postpones the merges for whose result the disk has no room. A merge frees its segments only when it has finished. */
@@ -33,7 +33,11 @@ final class FittingMergePolicy extends FilterMergePolicy {
         if (wanted == null) {
             return fitting;
         }
-        long room = spareDiskBytes.getAsLong() - liveBytes(context.getMergingSegments(), context);
+        // Lucene deletes the files of merged segments before it stops counting those as merging.
+        List<SegmentCommitInfo> merging = segments.asList().stream()
+                .filter(context.getMergingSegments()::contains)
+                .toList();
+        long room = spareDiskBytes.getAsLong() - liveBytes(merging, context);
         for (OneMerge merge : wanted.merges) {
             long bytes = liveBytes(merge.segments, context);
             if (bytes <= room) {
@@ -47,7 +51,7 @@ final class FittingMergePolicy extends FilterMergePolicy {
         return fitting;
     }
 
-    private long liveBytes(Collection<SegmentCommitInfo> segments, MergeContext context)
+    private long liveBytes(List<SegmentCommitInfo> segments, MergeContext context)
             throws IOException {
         long bytes = 0;
         for (SegmentCommitInfo segment : segments) {
