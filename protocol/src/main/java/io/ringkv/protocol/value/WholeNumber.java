@@ -49,6 +49,6 @@ public final class WholeNumber {
     }
 
     public static byte[] text(long number) {
-        return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
+        return Long.toString(number).getBytes(StandardCharsets.ISO_8859_1);
     }
 }

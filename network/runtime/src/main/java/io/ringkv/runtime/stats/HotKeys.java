@@ -29,15 +29,19 @@ public final class HotKeys {
     /** The counters of one period. They are reused, so that counting allocates nothing. */
     private static final class Window {
         private final byte[][] keys = new byte[COUNTERS][];
+        private final int[] hashes = new int[COUNTERS];
         private final int[] databases = new int[COUNTERS];
         private final long[] counts = new long[COUNTERS];
 
         void count(int database, byte[] key) {
+            int hash = Arrays.hashCode(key);
             int free = -1;
             for (int i = 0; i < COUNTERS; i++) {
                 if (counts[i] == 0) {
                     free = i;
-                } else if (databases[i] == database && Arrays.equals(keys[i], key)) {
+                } else if (hashes[i] == hash
+                        && databases[i] == database
+                        && Arrays.equals(keys[i], key)) {
                     counts[i]++;
                     return;
                 }
@@ -48,6 +52,7 @@ public final class HotKeys {
                 }
             } else {
                 keys[free] = key;
+                hashes[free] = hash;
                 databases[free] = database;
                 counts[free] = 1;
             }

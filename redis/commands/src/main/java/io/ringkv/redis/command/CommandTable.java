@@ -20,32 +20,46 @@ public final class CommandTable {
     /** A hash table with linear probing, so that a lookup needs no string. It is at most a quarter full. */
     private final @Nullable Command[] buckets;
 
+    /** The last eight letters of each name, which are all that most have. */
+    private final long[] endings;
+
     public CommandTable(List<Command> commands) {
         this.commands = List.copyOf(commands);
         this.buckets = new @Nullable Command[8 * Integer.highestOneBit(commands.size())];
+        this.endings = new long[buckets.length];
         for (Command command : commands) {
-            int bucket = bucketOf(command.name().getBytes(StandardCharsets.US_ASCII));
+            byte[] name = command.name().getBytes(StandardCharsets.US_ASCII);
+            int bucket = bucketOf(name);
             if (buckets[bucket] != null) {
                 throw new IllegalArgumentException(command + " is declared twice");
             }
             buckets[bucket] = command;
+            endings[bucket] = endingOf(name);
         }
     }
 
     /** Returns the bucket of the command with this name, or the empty one where it would be. */
     private int bucketOf(byte[] name) {
-        int hash = 0;
-        for (byte letter : name) {
-            hash = 31 * hash + lower(letter);
-        }
+        long ending = endingOf(name);
         int mask = buckets.length - 1;
-        int bucket = (hash ^ hash >>> 16) & mask;
-        for (Command found = buckets[bucket];
-                found != null && !isNamed(found, 0, name);
-                found = buckets[bucket]) {
+        int bucket = (int) (ending * 0x9E3779B97F4A7C15L >>> 40) & mask;
+        for (Command found = buckets[bucket]; found != null; found = buckets[bucket]) {
+            if (endings[bucket] == ending
+                    && found.name().length() == name.length
+                    && (name.length <= Long.BYTES || isNamed(found, 0, name))) {
+                break;
+            }
             bucket = (bucket + 1) & mask;
         }
         return bucket;
+    }
+
+    private static long endingOf(byte[] name) {
+        long ending = 0;
+        for (byte letter : name) {
+            ending = ending << Byte.SIZE | (lower(letter) & 0xff);
+        }
+        return ending;
     }
 
     private static boolean isNamed(Command command, int from, byte[] word) {

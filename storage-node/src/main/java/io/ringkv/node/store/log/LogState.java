@@ -48,25 +48,33 @@ final class LogState {
     void apply(byte[] data, int batch, Segment segment, long offset) {
         int end = batch + Records.batchLength(data, batch);
         int prefetched = 0;
+        int keys = 0;
         for (int record = batch + Records.BATCH_HEADER_BYTES; record < end; ) {
             if (record >= prefetched) {
                 prefetched = prefetch.from(data, record, end, true);
+                keys = 0;
             }
             int size = Records.size(data, record);
             if (Records.space(data, record) == SlotRows.SPACE) {
                 slotRows.apply(data, record);
             } else {
-                apply(data, record, RowLocation.of(segment.handle, offset + record - batch, size));
+                apply(
+                        data,
+                        record,
+                        keys++,
+                        RowLocation.of(segment.handle, offset + record - batch, size));
             }
             record += size;
         }
     }
 
-    private void apply(byte[] data, int record, long location) {
+    /** @param number that of the key in the {@link Prefetch} */
+    private void apply(byte[] data, int record, int number, long location) {
         int changes = Records.changes(data, record);
-        key.set(data, record);
+        key.set(data, record, prefetch.hash(number));
         if ((changes & Records.PUT) != 0) {
-            put(location);
+            segments.addLive(location);
+            replaced(prefetch.put(number, key, location), true);
         } else if ((changes & Records.DELETE) != 0) {
             replaced(index.remove(key), false);
         }
@@ -75,11 +83,6 @@ final class LogState {
         } else if ((changes & Records.UNLIST) != 0) {
             removeFromKeyList();
         }
-    }
-
-    private void put(long location) {
-        segments.addLive(location);
-        replaced(index.put(key, location), true);
     }
 
     /**

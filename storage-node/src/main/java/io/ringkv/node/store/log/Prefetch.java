@@ -21,6 +21,7 @@ final class Prefetch {
     private final int[] pages = new int[RECORDS];
     private final int[] entries = new int[RECORDS];
     private final int[] slotsOfRows = new int[RECORDS];
+    private long moves;
 
     /** Keeps the JIT compiler from eliminating the reads. */
     @SuppressWarnings("UnusedVariable")
@@ -60,6 +61,17 @@ final class Prefetch {
         return record;
     }
 
+    /** Returns the hash of the key with this number, among those that were prefetched last. */
+    long hash(int number) {
+        return hashes[number];
+    }
+
+    /** Like {@link SlotIndex#put}, for the key with this number. */
+    long put(int number, KeyRef row, long location) {
+        return index.put(
+                row, location, pages[number], index.moves() == moves ? entries[number] : -1);
+    }
+
     /** Prefetches for the data rows of the first keys. */
     void of(int[] slotOfKey, byte[][] keys, int count) {
         int covered = Math.min(count, RECORDS);
@@ -72,6 +84,7 @@ final class Prefetch {
     }
 
     private void load(int keys) {
+        moves = index.moves();
         for (int i = 0; i < keys; i++) {
             pages[i] = index.pageNumber(slots[i], hashes[i]);
         }

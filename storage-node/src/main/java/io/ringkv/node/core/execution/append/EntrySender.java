@@ -3,9 +3,9 @@ package io.ringkv.node.core.execution.append;
 import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.Rule;
+import io.ringkv.node.core.execution.append.LogEntry.Item;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.GroupFrame;
-import io.ringkv.node.core.replication.primary.PrimaryRole;
 
 import java.util.List;
 
@@ -30,57 +30,57 @@ final class EntrySender {
         this.backlogBytesMax = backlogBytesMax;
     }
 
-    void send(LogEntry entry) {
-        for (Follower follower : entry.role().followers()) {
-            sendAlone(follower, entry);
+    /** Sends the records of one slot. */
+    void send(List<Item> part) {
+        for (Follower follower : part.get(0).role.followers()) {
+            sendAlone(follower, part);
         }
     }
 
-    /** Sends the entries that were last added to a frame. Each follower of the whole group applies them atomically (rule S1). */
-    void sendTogether(List<LogEntry> entries, GroupFrame frame) {
-        // All slots have the same followers, and those of the first one are in the CPU cache.
-        PrimaryRole first = frame.group().roles().get(0);
+    /** Sends the entry whose parts were last added to a frame. Each follower of the whole group applies them atomically (rule S1). */
+    void sendTogether(LogEntry entry, GroupFrame frame, int parts) {
+        List<Item> items = entry.items();
+        List<Follower> followers = entry.role().anyFollowers();
+        int bytes = followers.isEmpty() ? 0 : bytesOf(items);
+        for (int i = 0; i < followers.size(); i++) {
+            Follower follower = followers.get(i);
+            if (follower.followsGroup()
+                    && entry.role().rules().isEnabled(Rule.S1)
+                    && tryMakeRoom(follower, bytes)) {
+                stream(follower.peer(), items, true);
+                follower.peer().endOperation(frame.lastEntriesFor(follower, parts));
+                continue;
+            }
+            for (int start = 0; start < items.size(); start = entry.endOfPart(start)) {
+                sendAlone(
+                        items.get(start).role.followers().get(i),
+                        items.subList(start, entry.endOfPart(start)));
+            }
+        }
+    }
+
+    private static int bytesOf(List<Item> items) {
         int bytes = 0;
-        for (int i = 0; i < entries.size(); i++) {
-            bytes += entries.get(i).bytes();
+        for (int i = 0; i < items.size(); i++) {
+            bytes += items.get(i).record.withDelta(null).wireBytes();
         }
-        for (int i = 0; i < first.followers().size(); i++) {
-            Follower ofFirst = first.followers().get(i);
-            if (ofFirst.followsGroup()
-                    && first.rules().isEnabled(Rule.S1)
-                    && tryMakeRoom(ofFirst, bytes)) {
-                stream(ofFirst.peer(), entries);
-                ofFirst.peer().endOperation(frame.lastEntriesFor(ofFirst, entries.size()));
-            } else {
-                for (LogEntry entry : entries) {
-                    sendAlone(entry.role().followers().get(i), entry);
-                }
-            }
+        return bytes;
+    }
+
+    private static void stream(Peer peer, List<Item> items, boolean takesDeltas) {
+        for (int i = 0; i < items.size(); i++) {
+            ReplicatedRecord record = items.get(i).record;
+            peer.stream(takesDeltas ? record : record.withDelta(null), i < items.size() - 1);
         }
     }
 
-    private static void stream(Peer peer, List<LogEntry> entries) {
-        for (int i = 0; i < entries.size(); i++) {
-            List<ReplicatedRecord> records = entries.get(i).records();
-            for (int j = 0; j < records.size(); j++) {
-                peer.stream(records.get(j), i < entries.size() - 1 || j < records.size() - 1);
-            }
+    private void sendAlone(Follower follower, List<Item> part) {
+        if (follower.receivesRecords() && tryMakeRoom(follower, bytesOf(part))) {
+            // During a transfer, the replica may lack the row that a delta applies to.
+            stream(follower.peer(), part, follower.state() == Follower.State.IN_SYNC);
+            long sequence = part.get(part.size() - 1).record.row().sequence();
+            follower.peer().endOperation(new WriteEntry(follower, sequence));
         }
-    }
-
-    private void sendAlone(Follower follower, LogEntry entry) {
-        if (!follower.receivesRecords() || !tryMakeRoom(follower, entry.bytes())) {
-            return;
-        }
-        List<ReplicatedRecord> records = entry.records();
-        // During a transfer, the replica may lack the row that a delta applies to.
-        boolean takesDeltas = follower.state() == Follower.State.IN_SYNC;
-        for (int i = 0; i < records.size(); i++) {
-            ReplicatedRecord record = records.get(i);
-            follower.peer().stream(
-                    takesDeltas ? record : record.withDelta(null), i < records.size() - 1);
-        }
-        follower.peer().endOperation(new WriteEntry(follower, entry.lastSequence()));
     }
 
     private boolean tryMakeRoom(Follower follower, int bytes) {

@@ -7,6 +7,7 @@ import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredValue;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.buffer.OperationRows;
+import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -140,6 +141,28 @@ public final class InternalWrites {
     /** Appends the changes of a batch of transactions that has committed. Call {@link #reportFlushes} in the same turn. */
     public void commit(PrimaryRole role, SlotChanges changes) {
         write(role, changes);
+        countCommit(role);
+    }
+
+    /** Like {@link #commit}, for several slots at once. Returns the end of a part of the entry, which has at least a note. */
+    public LogEnd commitTogether(Map<PrimaryRole, SlotChanges> slots) {
+        PrimaryRole first = slots.keySet().iterator().next();
+        LogEntry entry = log.newEntry(first);
+        slots.forEach((role, changes) -> {
+            if (!changes.isEmpty()) {
+                entry.beginPart(role, 0);
+                add(entry, changes);
+                countCommit(role);
+            }
+        });
+        if (entry.items().isEmpty()) {
+            entry.addEmptyNote();
+        }
+        log.append(entry);
+        return LogEnd.of(entry.items().get(0).role);
+    }
+
+    private void countCommit(PrimaryRole role) {
         commits++;
         if (role.rules().isEnabled(Rule.X10)) {
             role.markCommit();
@@ -153,6 +176,14 @@ public final class InternalWrites {
     /** Appends changes that were decided earlier. */
     public void write(PrimaryRole role, SlotChanges changes) {
         LogEntry entry = log.newEntry(role);
+        add(entry, changes);
+        if (!entry.items().isEmpty()) {
+            log.append(entry);
+        }
+    }
+
+    private void add(LogEntry entry, SlotChanges changes) {
+        PrimaryRole role = entry.role();
         if (changes.flushes()) {
             entry.addRow(
                     new Key(role.slotNumber(), NO_KEY),
@@ -165,9 +196,7 @@ public final class InternalWrites {
             entry.addResult(result.key(), result.id(), RequestResult.REPLIED, result.reply());
         }
         changes.results().forEach(result -> entry.releaseAcknowledgedIds());
-        if (!entry.records().isEmpty()) {
-            log.append(entry);
-        }
+
         messages.add(role, changes.messages(), null);
     }
 

@@ -11,6 +11,7 @@ import io.ringkv.node.core.execution.buffer.GarbageList;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
+import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.RequestIds;
 import io.ringkv.node.core.request.retry.ReplyCache;
 import io.ringkv.node.core.storage.rows.Key;
@@ -21,45 +22,73 @@ import io.ringkv.redis.tree.PageId;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
-/** The records of one atomic entry of a slot's log. Adding a record takes a log position, so the entry must be appended. */
+/**
+ * The records of one operation, which each store gets all or none of. It has a <em>part</em> for each slot, and slots with followers must
+ * be in the consistency group if there are several. Adding a record takes a log position, so the entry must be appended.
+ */
 public final class LogEntry implements ReplyCache.Replicated {
     /** More than one, because some ids are never acknowledged, and each of them uses up a turn. */
     private static final int KEYS_CHECKED_PER_ID = 2;
 
-    private final PrimaryRole role;
+    /** A record, with what only its primary needs. */
+    static final class Item {
+        final PrimaryRole role;
+        final Key key;
+        ReplicatedRecord record;
+
+        /** See {@link SlotLog.KeyListener}. */
+        boolean keepsExpiry;
+
+        long writer;
+
+        private Item(PrimaryRole role, Key key, ReplicatedRecord record) {
+            this.role = role;
+            this.key = key;
+            this.record = record;
+        }
+    }
+
+    private final RoleTable roles;
     private final RequestIds requestIds;
-    private final List<ReplicatedRecord> records = new ArrayList<>(2);
+    private final List<Item> items = new ArrayList<>(2);
     private List<CachedReply> replies = List.of();
 
-    private Map<Integer, List<CachedReply>> repliesOfOtherSlots = Collections.emptyMap();
-    private int bytes;
+    // The part that takes the next records
+    private PrimaryRole role;
+    private int partStart;
+    private long writer;
 
-    // The keys of the records, which saves hashing them again. Most entries have one.
-    private @Nullable Key firstKey;
-    private List<Key> laterKeys = List.of();
-
-    /** The indexes of the records that keep an expiry; null if there are none. */
-    private @Nullable BitSet keptExpiries;
-
-    public LogEntry(PrimaryRole role, RequestIds requestIds) {
+    LogEntry(PrimaryRole role, RoleTable roles, RequestIds requestIds) {
         this.role = role;
+        this.roles = roles;
         this.requestIds = requestIds;
+    }
+
+    /** @param client the id of a client that needs no invalidations for the keys of this part; 0 for none */
+    public void beginPart(PrimaryRole next, long client) {
+        role = next;
+        partStart = items.size();
+        writer = client;
     }
 
     public PrimaryRole role() {
         return role;
     }
 
-    List<ReplicatedRecord> records() {
-        return records;
+    List<Item> items() {
+        return items;
+    }
+
+    /** Returns the index after the part that starts at this one. */
+    int endOfPart(int start) {
+        int end = start + 1;
+        while (end < items.size() && items.get(end).role == items.get(start).role) {
+            end++;
+        }
+        return end;
     }
 
     /** Returns the list of the replies that are replicated with this entry. */
@@ -67,42 +96,19 @@ public final class LogEntry implements ReplyCache.Replicated {
         return replies;
     }
 
+    /** A cached reply belongs to a log position, so that of another slot needs a record there (rule O5). Call this in the last part. */
     @Override
     public void addReply(int slot, CachedReply reply) {
         if (slot == role.slotNumber()) {
             replies = replies.isEmpty() ? new ArrayList<>(1) : replies;
             replies.add(reply);
         } else if (!role.followers().isEmpty()) {
-            repliesOfOtherSlots =
-                    repliesOfOtherSlots.isEmpty() ? new LinkedHashMap<>() : repliesOfOtherSlots;
-            repliesOfOtherSlots.computeIfAbsent(slot, any -> new ArrayList<>(1)).add(reply);
+            LogEntry note = new LogEntry(Objects.requireNonNull(roles.of(slot)), roles, requestIds);
+            note.addEmptyNote();
+            Item item = note.items.get(0);
+            item.record = item.record.withReplies(List.of(reply));
+            items.add(partStart++, item);
         }
-    }
-
-    /** These need records in their own slots, because a cached reply belongs to a log position (rule O5). */
-    Map<Integer, List<CachedReply>> repliesOfOtherSlots() {
-        return repliesOfOtherSlots;
-    }
-
-    /** Returns the size of the appended records without deltas. */
-    int bytes() {
-        return bytes;
-    }
-
-    void bytes(int size) {
-        bytes = size;
-    }
-
-    long lastSequence() {
-        return records.get(records.size() - 1).row().sequence();
-    }
-
-    Key keyOf(int index) {
-        return index == 0 ? Objects.requireNonNull(firstKey) : laterKeys.get(index - 1);
-    }
-
-    boolean keepsExpiry(int index) {
-        return keptExpiries != null && keptExpiries.get(index);
     }
 
     /** Takes the next position of the log, for the row that is added next. */
@@ -117,11 +123,8 @@ public final class LogEntry implements ReplyCache.Replicated {
                 : requestIds.rowForOverwritten(
                         previous, role.slot().watermarks().floorMs());
         long expiryMs = row.nextExpiryMs();
-        if (expiryMs != Row.NEVER && previous != null && previous.nextExpiryMs() == expiryMs) {
-            keptExpiries = keptExpiries == null ? new BitSet() : keptExpiries;
-            keptExpiries.set(records.size());
-        }
-        add(key, previous, row, overwrittenId);
+        add(key, previous, row, overwrittenId).keepsExpiry =
+                expiryMs != Row.NEVER && previous != null && previous.nextExpiryMs() == expiryMs;
     }
 
     /** Like {@link #addRow}, with a garbage list if the row deletes or replaces a value that has pages (rule C1). */
@@ -169,6 +172,11 @@ public final class LogEntry implements ReplyCache.Replicated {
         add(key, null, Row.note(role.slotNumber(), key.bytes(), nextVersion()), storedId);
     }
 
+    /** Adds a record that only takes a log position. */
+    void addEmptyNote() {
+        addNote(new Key(role.slotNumber(), new byte[0]), null);
+    }
+
     /**
      * An acknowledged request id is dropped by the next record for its key. A key that is written only once would keep
      * its id for the life of the session, so each new id adds empty records for such keys.
@@ -177,21 +185,16 @@ public final class LogEntry implements ReplyCache.Replicated {
         for (int i = 0; i < KEYS_CHECKED_PER_ID && role.hasStoredIds(); i++) {
             Key key = role.storedIds().nextAcknowledgedKey(requestIds::isAcknowledged);
             if (key != null
-                    && records.stream().noneMatch(each -> Arrays.equals(each.key(), key.bytes()))) {
+                    && items.subList(partStart, items.size()).stream()
+                            .noneMatch(each -> each.key.equals(key))) {
                 addNote(key, null);
             }
         }
     }
 
-    private void add(Key key, @Nullable Row previous, Row row, @Nullable StoredRequestId storedId) {
+    private Item add(Key key, @Nullable Row previous, Row row, @Nullable StoredRequestId storedId) {
         InvariantViolation.require(key.slot() == role.slotNumber(), "a key is logged in its slot");
-        if (firstKey == null) {
-            firstKey = key;
-        } else {
-            laterKeys = laterKeys.isEmpty() ? new ArrayList<>(4) : laterKeys;
-            laterKeys.add(key);
-        }
-        records.add(new ReplicatedRecord(
+        ReplicatedRecord record = new ReplicatedRecord(
                 role.slotNumber(),
                 role.term(),
                 previous == null ? Version.NONE : previous.version(),
@@ -199,6 +202,10 @@ public final class LogEntry implements ReplyCache.Replicated {
                 key.bytes(),
                 row,
                 storedId,
-                previous != null ? previous.length() : ReplicatedRecord.UNKNOWN_LENGTH));
+                previous != null ? previous.length() : ReplicatedRecord.UNKNOWN_LENGTH);
+        Item item = new Item(role, key, record);
+        item.writer = writer;
+        items.add(item);
+        return item;
     }
 }

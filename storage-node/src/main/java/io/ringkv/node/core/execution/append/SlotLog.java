@@ -1,11 +1,11 @@
 package io.ringkv.node.core.execution.append;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.model.record.CachedReply;
 import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.record.StoredRequestId;
+import io.ringkv.node.core.execution.append.LogEntry.Item;
 import io.ringkv.node.core.execution.buffer.PageWrite;
 import io.ringkv.node.core.replication.primary.GroupFrame;
 import io.ringkv.node.core.replication.primary.GroupRole;
@@ -22,7 +22,6 @@ import io.ringkv.protocol.Option;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -49,8 +48,6 @@ public final class SlotLog {
     private final RequestIds requestIds;
     private final RoleTable roles;
     private final EntrySender sender;
-    private final List<LogEntry> unsent = new ArrayList<>();
-    private boolean isAtomic;
     /** This turn's entries in the consistency group. A further frame starts if its term ends within the turn. */
     private final List<GroupFrame> frames = new ArrayList<>(1);
 
@@ -122,76 +119,61 @@ public final class SlotLog {
     }
 
     public LogEntry newEntry(PrimaryRole role) {
-        return new LogEntry(role, requestIds);
+        return new LogEntry(role, roles, requestIds);
     }
 
     /**
-     * Appends an entry. Only its last log position is counted as acknowledged, so that a majority never commits a part of
+     * Appends an entry. Only the last log position of each part is counted as acknowledged, so that a majority never commits half of
      * it (rule G1).
      */
     public void append(LogEntry entry) {
-        append(entry, 0);
-    }
-
-    /** @param writer the id of a client that needs no invalidations for the entry's keys; 0 for none */
-    public void append(LogEntry entry, long writer) {
-        if (entry.repliesOfOtherSlots().isEmpty()) {
-            appendRecords(entry, writer);
-        } else if (isAtomic) {
-            entry.repliesOfOtherSlots()
-                    .forEach((slot, replies) ->
-                            appendNote(Objects.requireNonNull(roles.of(slot)), replies));
-            appendRecords(entry, writer);
+        if (entry.endOfPart(0) < entry.items().size()) {
+            rows.atomically(() -> apply(entry));
         } else {
-            atomically(() -> append(entry, writer));
+            apply(entry);
         }
+        send(entry);
     }
 
-    private void appendRecords(LogEntry entry, long writer) {
-        PrimaryRole role = entry.role();
-        List<ReplicatedRecord> records = entry.records();
-        int last = records.size() - 1;
-        int bytes = 0;
-
+    private void apply(LogEntry entry) {
+        List<Item> items = entry.items();
+        int last = items.size() - 1;
         for (int i = 1; i <= last; i++) {
-            prefetchSink += rows.prefetchDeltas(entry.keyOf(i));
+            Item item = items.get(i);
+            prefetchSink += item.record.row().isPage() ? rows.prefetchDeltas(item.key) : 0;
         }
         for (int i = 0; i <= last; i++) {
-            Key key = entry.keyOf(i);
-            ReplicatedRecord record = withAcknowledgedIdsDropped(role, key, records.get(i));
+            Item item = items.get(i);
+            ReplicatedRecord record = withAcknowledgedIdsDropped(item.role, item.key, item.record);
             record = i < last ? record : record.withReplies(entry.replies());
-            bytes += record.wireBytes();
-            if (record.replacesLive()) {
-                record = record.withDelta(rows.deltaTo(key, record.row()));
+            item.record = record.replacesLive()
+                    ? record.withDelta(rows.deltaTo(item.key, record.row()))
+                    : record;
+            apply(item);
+        }
+    }
+
+    private void send(LogEntry entry) {
+        List<Item> items = entry.items();
+        GroupFrame frame = null;
+        int parts = 0;
+        for (int start = 0, end; start < items.size(); start = end) {
+            end = entry.endOfPart(start);
+            PrimaryRole role = items.get(start).role;
+            long sequence = items.get(end - 1).record.row().sequence();
+            GroupRole group = role.group();
+            if (group == null) {
+                sender.send(items.subList(start, end));
+                writtenThisTurn.add(new LocalWrite(role, sequence));
+            } else {
+                group.state().advance(end - start);
+                frame = frameOf(group);
+                frame.add(role, sequence);
+                parts++;
             }
-            apply(role, key, record, entry.keepsExpiry(i), writer);
-            records.set(i, record);
         }
-        entry.bytes(bytes);
-        GroupRole group = role.group();
-        if (group == null) {
-            sender.send(entry);
-            writtenThisTurn.add(new LocalWrite(role, entry.lastSequence()));
-        } else {
-            group.state().advance(records.size());
-            frameOf(group).add(role, entry.lastSequence());
-            unsent.add(entry);
-            sendUnlessAtomic();
-        }
-    }
-
-    /** Runs appends to several slots so that each store gets all or none. Those with followers must be in the consistency group. */
-    public void atomically(Runnable appends) {
-        isAtomic = true;
-        rows.atomically(appends);
-        isAtomic = false;
-        sendUnlessAtomic();
-    }
-
-    private void sendUnlessAtomic() {
-        if (!isAtomic && !unsent.isEmpty()) {
-            sender.sendTogether(unsent, frames.get(frames.size() - 1));
-            unsent.clear();
+        if (frame != null) {
+            sender.sendTogether(entry, frame, parts);
         }
     }
 
@@ -200,14 +182,6 @@ public final class SlotLog {
             frames.add(new GroupFrame(group, lastFrameSize));
         }
         return frames.get(frames.size() - 1);
-    }
-
-    /** Appends a record that changes nothing, with replies for the cache. */
-    public void appendNote(PrimaryRole role, List<CachedReply> replies) {
-        LogEntry note = newEntry(role);
-        note.addNote(new Key(role.slotNumber(), new byte[0]), null);
-        replies.forEach(reply -> note.addReply(role.slotNumber(), reply));
-        append(note);
     }
 
     /** Appends changes of internal rows as one entry. */
@@ -245,8 +219,10 @@ public final class SlotLog {
         return keySetChanges[database];
     }
 
-    private void apply(
-            PrimaryRole role, Key key, ReplicatedRecord record, boolean keepsExpiry, long writer) {
+    private void apply(Item item) {
+        PrimaryRole role = item.role;
+        Key key = item.key;
+        ReplicatedRecord record = item.record;
         if (record.row().isPut() && record.replacesLive() && !replacesFlushedKey(role, record)) {
             AppliedRecord.apply(rows, role.slot(), key, record, true);
         } else {
@@ -268,7 +244,7 @@ public final class SlotLog {
         keyLists.written(key, record.row());
         if (record.row().holdsKey()
                 || record.row().isTombstone() && !replacesFlushedKey(role, record)) {
-            onKeyChanged.changed(role, key, record.row(), keepsExpiry, writer);
+            onKeyChanged.changed(role, key, record.row(), item.keepsExpiry, item.writer);
         }
     }
 

@@ -86,7 +86,8 @@ public final class UncommittedMessages implements Audience {
     private final Map<Integer, Integer> inDelivery = new LinkedHashMap<>();
 
     private long entryCount;
-    private KeyEvents setting = KeyEvents.NONE;
+    /** Null while notifications are off, which each write checks several times. */
+    private @Nullable KeyEvents setting;
 
     public UncommittedMessages(Broker broker, OperationReplies replies, MemoryAccount account) {
         this.broker = broker;
@@ -95,12 +96,12 @@ public final class UncommittedMessages implements Audience {
     }
 
     public void setKeyEvents(KeyEvents events) {
-        setting = events;
+        setting = events.isEmpty() ? null : events;
     }
 
     @Override
     public KeyEvents keyEvents() {
-        return setting.isEmpty() || !broker.table().mayReceiveEvents() ? KeyEvents.NONE : setting;
+        return setting == null || !broker.table().mayReceiveEvents() ? KeyEvents.NONE : setting;
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class OperationRows {
     public interface Written {
         Key key();
 
-        /** Returns the row that the new one replaces, without its value; null if the key had none. */
+        /** Returns the row that the new one replaces, possibly without its value; null if the key had none. */
         @Nullable
         Row before();
 
@@ -489,9 +489,9 @@ public final class OperationRows {
         bytesProduced += row.bytes().length;
         entry.current = row;
         entry.keepsValue = false;
-        if (isFirstWrite && entry.before != null) {
+        if (isFirstWrite && length(entry.before) > ENTRY_BYTES) {
             // Drop the old value, because a few keys with large values would exhaust the memory.
-            entry.before = entry.before.withoutValue();
+            entry.before = Objects.requireNonNull(entry.before).withoutValue();
         }
     }
 

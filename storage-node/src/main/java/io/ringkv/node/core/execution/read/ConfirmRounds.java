@@ -61,7 +61,7 @@ final class ConfirmRounds {
     /** Makes this turn send a CONFIRM to enough peers for a majority of the role's replica set. */
     void scheduleMajority(long now, PrimaryRole role) {
         broadcastDue |= usesLeases;
-        List<Follower> followers = role.followers();
+        List<Follower> followers = role.anyFollowers();
         for (int i = 0; i < followers.size(); i++) {
             Peer peer = followers.get(i).peer();
             if (canConfirm(followers.get(i))

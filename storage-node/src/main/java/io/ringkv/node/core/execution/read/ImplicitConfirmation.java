@@ -30,7 +30,7 @@ final class ImplicitConfirmation {
                 || role.majority() == 2
                         && read.isConfirmedBySender()
                         && read.epoch() <= epoch.getAsLong()
-                        && isFromVoter(read, role.followers());
+                        && isFromVoter(read, role.anyFollowers());
         return hasMajority
                 && !role.hasEnded()
                 && role.inOwnReplicaSet()

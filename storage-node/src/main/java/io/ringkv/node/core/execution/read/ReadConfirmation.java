@@ -158,7 +158,7 @@ public final class ReadConfirmation {
         // an unknown outcome.
         long silenceNanosMax = timing.peerSilenceNanos() * 3 / 2;
         int up = role.inOwnReplicaSet() ? 1 : 0;
-        for (Follower follower : role.followers()) {
+        for (Follower follower : level == Level.ALL ? role.followers() : role.anyFollowers()) {
             Peer peer = follower.peer();
             // Level one waits for no replica, so these peers must have confirmed the term recently
             // (rule E5).
@@ -346,7 +346,7 @@ public final class ReadConfirmation {
 
     private boolean confirmed(long round, PrimaryRole role, boolean leasesCount) {
         int confirmed = role.inOwnReplicaSet() ? 1 : 0;
-        for (Follower follower : role.followers()) {
+        for (Follower follower : role.anyFollowers()) {
             boolean counts = follower.isVoter()
                     && follower.peer().dataId().equals(follower.voter().dataId());
             boolean isValid = counts

@@ -145,9 +145,12 @@ public final class Committer {
             results.forEach(result -> replyAsRead(result, read));
             return;
         }
+        LogEntry entry = log.newEntry(role);
+        addOtherSlots(entry, first, decision.others());
+        // The part with the replies comes last, so its commit implies that of the others.
+        entry.beginPart(role, writerOf(first, rows));
         List<? extends OperationRows.Written> written = rows.written();
         internal.countExpirations(rows);
-        LogEntry entry = log.newEntry(role);
         if (decision.staging() != null) {
             internal.addRows(entry, decision.staging().lastEntry());
         } else if (!written.isEmpty()) {
@@ -165,10 +168,9 @@ public final class Committer {
             replyOnCommit(
                     entry, results.get(i).operation(), last, results.get(i).reply());
         }
+        log.append(entry);
         if (writesOthers) {
-            log.atomically(() -> appendToGroup(first, entry, decision));
-        } else {
-            log.append(entry, writerOf(first, rows));
+            role.markCommit();
         }
         if (!decision.isRefused()) {
             messages.addAll(first, role, rows, written);
@@ -185,24 +187,19 @@ public final class Committer {
         entry.releaseAcknowledgedIds();
     }
 
-    /** The entry with the replies comes last, so its commit implies that of the others. Split reads must see a transaction (rule X10). */
-    private void appendToGroup(Operation write, LogEntry withReplies, Decision decision) {
-        List<SlotBuffer> others = decision.others();
+    /** Marks a commit in each slot, because split reads must see a transaction (rule X10). */
+    private void addOtherSlots(LogEntry entry, Operation write, List<SlotBuffer> others) {
         for (int i = 0; i < others.size(); i++) {
             PrimaryRole role = others.get(i).role;
             OperationRows rows = others.get(i).rows;
             if (rows.count() > 0) {
-                List<? extends OperationRows.Written> written = rows.written();
                 internal.countExpirations(rows);
-                LogEntry entry = log.newEntry(role);
-                entry.addAll(written, rows.takePages());
-                log.append(entry, writerOf(write, rows));
+                entry.beginPart(role, writerOf(write, rows));
+                entry.addAll(rows.written(), rows.takePages());
                 role.markCommit();
-                messages.addAll(write, role, rows, written);
+                messages.addAll(write, role, rows, rows.written());
             }
         }
-        log.append(withReplies, writerOf(write, decision.rows()));
-        withReplies.role().markCommit();
     }
 
     /** Replies to a read once all that it has seen is committed. */

@@ -155,7 +155,9 @@ final class PrimaryStore extends MultiSlotStore {
 
     private @Nullable Row find(byte[] name, boolean needsValue) {
         Key key = select(name);
-        boolean mayBeWritten = operationWrites && lastBuffer != null;
+        // A command that may write its only key mostly does.
+        boolean mayBeWritten =
+                operationWrites && lastBuffer != null || commandWrites && namedTo - namedFrom == 1;
         Row row = mayBeWritten || PageKeys.isReserved(name)
                 ? null
                 : source.readUnbuffered(key, needsValue, commandWrites);

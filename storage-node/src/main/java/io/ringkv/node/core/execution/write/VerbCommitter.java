@@ -113,6 +113,7 @@ final class VerbCommitter {
             return;
         }
         LogEntry entry = log.newEntry(role);
+        entry.beginPart(role, write.request().origin().writer());
         Version version = entry.nextVersion();
         InvariantViolation.require(
                 previous == null || previous.version().compareTo(version) < 0,
@@ -142,7 +143,7 @@ final class VerbCommitter {
             entry.releaseAcknowledgedIds();
         }
         committer.replyOnCommit(entry, write, version, reply);
-        log.append(entry, write.request().origin().writer());
+        log.append(entry);
         messages.addAll(write, role, buffer, written);
     }
 

@@ -150,7 +150,7 @@ public final class WriteAdmission {
     /** A string that is stored again, with another expiry or name, adds nothing to the size of the data. It still needs disk space. */
     private boolean refuseIfCannotRewrite(Operation operation, PrimaryRole role) {
         boolean lacksSpace = diskIsFull();
-        for (Follower follower : role.followers()) {
+        for (Follower follower : role.anyFollowers()) {
             lacksSpace |= follower.peer().storeOverLimit().isExhausted();
         }
         return lacksSpace ? refuseIfFull(operation, role) : refuseIfReserveIsLow(operation);
@@ -190,7 +190,7 @@ public final class WriteAdmission {
     /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
     private boolean isOverLimit(PrimaryRole role) {
         boolean over = capacity.rejectsPutsAt(capacity.overLimit());
-        for (Follower follower : role.followers()) {
+        for (Follower follower : role.anyFollowers()) {
             over |= capacity.rejectsPutsAt(follower.peer().storeOverLimit().reported());
         }
         return over || role.group() != null && needsExhaustedReplica(role);
@@ -200,7 +200,7 @@ public final class WriteAdmission {
     private static boolean needsExhaustedReplica(PrimaryRole role) {
         int exhausted = 0;
         int withSpace = 1;
-        for (Follower follower : role.followers()) {
+        for (Follower follower : role.anyFollowers()) {
             if (follower.isVoter() && follower.peer().storeOverLimit().isExhausted()) {
                 exhausted++;
             } else if (follower.isVoter() && follower.reachable()) {

@@ -207,6 +207,14 @@ public final class PrimaryRole extends WriteQuorum {
         return followers;
     }
 
+    /**
+     * Returns the followers, but in the consistency group those of its first slot. They have the same disks and peers, and are in the CPU
+     * cache.
+     */
+    public List<Follower> anyFollowers() {
+        return group == null ? followers : group.roles().get(0).followers;
+    }
+
     public void followers(List<Follower> all) {
         followers = List.copyOf(all);
         slot.isOnlyReplica(all.isEmpty());
@@ -305,7 +313,7 @@ public final class PrimaryRole extends WriteQuorum {
     public boolean followersKeepUp(long backlogBytesMax) {
         int slow = 0;
         int fast = 1;
-        for (Follower follower : followers) {
+        for (Follower follower : anyFollowers()) {
             boolean isDraining = follower.peer().isDraining();
             if (follower.isVoter() && (follower.receivesRecords() || isDraining)) {
                 boolean isSlow = isDraining || follower.peer().inFlightBytes() > backlogBytesMax;

@@ -115,7 +115,7 @@ public final class HashPage {
         for (int first = 0; first < count; first += Long.BYTES) {
             for (long equal = equalTags(first, key.hash); equal != 0; equal &= equal - 1) {
                 int i = first + (Long.numberOfTrailingZeros(equal) >>> 3);
-                if (i < count && matches(entry(i), key)) {
+                if (i < count && matches(bytes, entry(i), key)) {
                     return i;
                 }
             }
@@ -123,7 +123,7 @@ public final class HashPage {
         return -1;
     }
 
-    /** Returns the offset of the first entry whose tag fits the hash, or else that of the page. */
+    /** Returns the offset of the first entry whose tag fits the hash, or else -1. */
     int probableEntry(long hash) {
         int count = count();
         for (int first = 0; first < count; first += Long.BYTES) {
@@ -133,7 +133,7 @@ public final class HashPage {
                 return entry(i);
             }
         }
-        return start;
+        return -1;
     }
 
     /** Compares eight tags at once (SWAR): an equal byte becomes zero, and a zero byte is found by its borrow. */
@@ -142,7 +142,8 @@ public final class HashPage {
         return differences - EACH_BYTE & ~differences & HIGH_BITS;
     }
 
-    private boolean matches(int entry, KeyRef key) {
+    /** @param entry its offset in the memory of its page */
+    static boolean matches(ByteBuffer bytes, int entry, KeyRef key) {
         return bytes.getShort(entry + LENGTH_AT) == key.length
                 && (bytes.get(entry + SPACE_AT) & SPACE) == key.space
                 && PageKeys.equal(bytes, entry + KEY_AT, key);

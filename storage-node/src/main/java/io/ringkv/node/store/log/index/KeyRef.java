@@ -29,23 +29,35 @@ public final class KeyRef {
     }
 
     public KeyRef set(int space, int slot, byte[] bytes, int from, int length) {
+        point(space, slot, bytes, from, length);
+        hash = hash();
+        return this;
+    }
+
+    private void point(int space, int slot, byte[] bytes, int from, int length) {
         this.bytes = bytes;
         this.from = from;
         this.length = length;
         this.space = space;
         this.slot = slot;
-        this.hash = hash();
-        return this;
     }
 
     /** Points at the key of a log record. */
     public KeyRef set(byte[] data, int record) {
-        return set(
+        set(data, record, 0).hash = hash();
+        return this;
+    }
+
+    /** Points at the key of a log record, whose hash is known. */
+    public KeyRef set(byte[] data, int record, long known) {
+        point(
                 Records.space(data, record),
                 Records.slot(data, record),
                 data,
                 record + Records.HEADER_BYTES,
                 Records.keyLength(data, record));
+        hash = known;
+        return this;
     }
 
     private long hash() {

@@ -36,6 +36,7 @@ public final class SlotIndex {
     private final long[] entriesBySpace = new long[SPACES];
 
     private final DirectoryRestorer restored;
+    private long moves;
     private int restoredSlot = -1;
     private boolean isRestoring;
     private UnreadPages unread = UnreadPages.NONE;
@@ -110,6 +111,21 @@ public final class SlotIndex {
         return old;
     }
 
+    /** Like {@link #put(KeyRef, long)}, with a {@link #probableEntry} that was found since the last of the {@link #moves}. */
+    public long put(KeyRef key, long location, int number, int entry) {
+        if (entry < 0 || !HashPage.matches(memory.slab(number), entry, key)) {
+            return put(key, location);
+        }
+        long old = memory.slab(number).getLong(entry);
+        memory.slab(number).putLong(entry, location);
+        return old;
+    }
+
+    /** Returns a number that grows whenever entries are removed, or change their places. */
+    public long moves() {
+        return moves;
+    }
+
     /** Returns the row's previous location. A key that is in the key list keeps its entry. */
     public long remove(KeyRef key) {
         int entry = find(key);
@@ -174,14 +190,14 @@ public final class SlotIndex {
         return slab.get(start) + slab.get(start + CACHE_LINE_BYTES);
     }
 
-    /** Returns the offset of a key's probable entry in the memory of its page. */
+    /** Returns the offset of a key's probable entry in the memory of its page; -1 if there is none. */
     public int probableEntry(int number, long hash) {
-        return number < 0 ? 0 : page.at(number).probableEntry(hash);
+        return number < 0 ? -1 : page.at(number).probableEntry(hash);
     }
 
     /** Loads the {@link #probableEntry} into the CPU cache. The result is meaningless. */
     public int prefetchEntry(int number, int entry, int keyLength) {
-        if (number < 0) {
+        if (entry < 0) {
             return 0;
         }
         ByteBuffer slab = memory.slab(number);
@@ -261,6 +277,7 @@ public final class SlotIndex {
 
     /** Removes an entry of the current page. Removing the slot's last entry frees its pages. */
     private void drop(KeyRef key, int entry) {
+        moves++;
         entriesBySpace[page.space(entry)]--;
         page.remove(entry);
         if (--entries[key.slot] == 0) {
@@ -282,6 +299,7 @@ public final class SlotIndex {
                 memory.freePage(directory[i], page.size());
             }
         }
+        moves++;
         directories[slot] = null;
         entries[slot] = 0;
     }
@@ -377,6 +395,7 @@ public final class SlotIndex {
         int[] directory = directories[key.slot];
         int span = directory.length >>> page.depth();
         int first = position(directory, key.hash) / span * span;
+        moves++;
         memory.freePage(directory[first], page.size());
         Arrays.fill(directory, first, first + (span + 1) / 2, left);
         Arrays.fill(directory, first + (span + 1) / 2, first + span, right);

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.execution.append.SlotChanges;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -10,7 +11,8 @@ import io.ringkv.node.core.storage.rows.DurableEffects;
 import io.ringkv.protocol.record.Version;
 
 import java.util.Collection;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -58,26 +60,14 @@ public record OnePhaseCommit(
 
     /** Returns a record whose commit implies that of the changes, and of all that the batch has read. */
     LogEnd write(Collection<LockedSlot> slots) {
-        List<LogEnd> before =
-                slots.stream().map(slot -> LogEnd.of(roleOf(slot))).toList();
-        writes.log.atomically(() -> {
-            for (LockedSlot slot : slots) {
-                if (!slot.changes.isEmpty()) {
-                    writes.internal.commit(roleOf(slot), slot.changes);
-                }
-            }
-        });
+        Map<PrimaryRole, SlotChanges> changes = new LinkedHashMap<>();
+        slots.forEach(slot -> changes.put(roleOf(slot), slot.changes));
+        LogEnd end = writes.internal.commitTogether(changes);
         writes.internal.reportFlushes();
         if (!isInGroup(slots)) {
             // A view may move one slot, with its half, to another disk.
             views.syncBeforeNextView(effects);
         }
-        for (LogEnd end : before) {
-            if (end.role().lastSequence() > end.sequence()) {
-                return LogEnd.of(end.role());
-            }
-        }
-        writes.log.appendNote(before.get(0).role(), List.of());
-        return LogEnd.of(before.get(0).role());
+        return end;
     }
 }
