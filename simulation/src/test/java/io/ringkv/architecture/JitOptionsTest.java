@@ -2,6 +2,8 @@ package io.ringkv.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,12 +21,21 @@ class JitOptionsTest {
                 Path.of(System.getProperty("ringkv.root"), "bin", "jit.options"));
 
         assertThat(lines)
-                .filteredOn(line -> line.startsWith("dontinline "))
+                .filteredOn(line -> line.matches("[A-Za-z]+ io\\.ringkv\\..*"))
                 .isNotEmpty()
                 .allSatisfy(line -> {
                     String[] words = line.split(" |::", -1);
-                    assertThat(Modules.MAIN_CLASSES.get(words[1]).getMethods())
-                            .anyMatch(method -> method.getName().equals(words[2]));
+                    assertThat(Modules.MAIN_CLASSES)
+                            .filteredOn(type -> matches(words[1], type.getName()))
+                            .flatMap(JavaClass::getMethods)
+                            .as(line)
+                            .anyMatch(method -> matches(words[2], method.getName()));
                 });
+    }
+
+    private static boolean matches(String pattern, String name) {
+        return pattern.endsWith("*")
+                ? name.startsWith(pattern.substring(0, pattern.length() - 1))
+                : name.equals(pattern);
     }
 }
