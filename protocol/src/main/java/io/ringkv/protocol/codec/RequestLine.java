@@ -173,10 +173,11 @@ final class RequestLine {
     }
 
     private void checkControlBytes(byte[] bytes, int from, int to) {
-        for (int i = from; i < to; i++) {
+        for (int i = Words.skipVisible(bytes, from, to);
+                i < to;
+                i = Words.skipVisible(bytes, i + 1, to)) {
             byte b = bytes[i];
-            // One comparison passes all printable ASCII.
-            if ((byte) (b + 1) <= ' ' && b >= 0 && b != '\t') {
+            if (!WordWriter.isPlain(b)) {
                 fail(
                         SYNTAX,
                         "byte " + (i - from + 1) + " of the line is " + PrintableText.control(b)

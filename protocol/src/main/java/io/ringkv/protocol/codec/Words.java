@@ -1,5 +1,7 @@
 package io.ringkv.protocol.codec;
 
+import io.ringkv.protocol.record.Bytes;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
@@ -10,6 +12,9 @@ import java.util.Arrays;
  * {@link #next}, the word is a range of the line, or a separate array if it had to be unquoted.
  */
 final class Words {
+    private static final long EACH_BYTE = 0x0101010101010101L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
+
     private byte[] bytes = new byte[0];
     private int at;
     private int end;
@@ -70,10 +75,24 @@ final class Words {
     void bare() {
         unquoted = null;
         wordFrom = at;
+        at = skipVisible(bytes, at, end);
         while (at < end && bytes[at] != ' ') {
             at++;
         }
         wordTo = at;
+    }
+
+    /** Skips visible ASCII characters eight at a time (SWAR), and so may stop before their end. */
+    static int skipVisible(byte[] line, int from, int to) {
+        int position = from;
+        for (; position + Long.BYTES <= to; position += Long.BYTES) {
+            long eight = Bytes.getLong(line, position);
+            // Only a byte from '!' to '~' keeps its highest bit clear in both results.
+            if (((eight - '!' * EACH_BYTE | eight + EACH_BYTE) & HIGH_BITS) != 0) {
+                break;
+            }
+        }
+        return position;
     }
 
     /** Returns the word in a separate array. */

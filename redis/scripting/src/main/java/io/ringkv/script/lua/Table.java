@@ -249,7 +249,7 @@ public final class Table {
         int total = 1;
         int integers = count(added, counts);
         for (int i = next(0); i > 0; i = next(i)) {
-            integers += count(keyAt(i), counts);
+            integers += i <= array.length ? count(i, counts) : count(keyAt(i), counts);
             total++;
         }
         int size = 0;
@@ -270,13 +270,16 @@ public final class Table {
 
     /** Returns 1 if the key could be in the array part, and otherwise 0. */
     private static int count(Object key, int[] counts) {
-        if (key instanceof Double index) {
-            int intKey = (int) index.doubleValue();
-            if (intKey == index && intKey > 0 && intKey <= 1 << ARRAY_BITS_MAX) {
-                counts[32 - Integer.numberOfLeadingZeros(intKey - 1)]++;
-                return 1;
-            }
+        return key instanceof Double index && index == index.intValue()
+                ? count(index.intValue(), counts)
+                : 0;
+    }
+
+    private static int count(int key, int[] counts) {
+        if (key <= 0 || key > 1 << ARRAY_BITS_MAX) {
+            return 0;
         }
-        return 0;
+        counts[32 - Integer.numberOfLeadingZeros(key - 1)]++;
+        return 1;
     }
 }

@@ -125,7 +125,9 @@ public final class InternalWrites {
     public void raiseWatermark(PrimaryRole role, SlotWatermarks watermarks) {
         int slot = role.slotNumber();
         boolean isFloor = watermarks.floorMs() != role.slot().watermarks().floorMs();
-        role.storedIds().dropBelow(watermarks.floorMs());
+        if (role.hasStoredIds()) {
+            role.storedIds().dropBelow(watermarks.floorMs());
+        }
         if (!isFloor && !role.rules().isEnabled(Rule.D2)) {
             WatermarkCleanup.raise(rows, role.slot(), watermarks);
             return;
