@@ -2,6 +2,7 @@ package io.ringkv.node.core.replication.scrub;
 
 import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.peer.Peer;
+import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.replica.RowDigests;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -11,8 +12,6 @@ import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +31,6 @@ final class CheckBatch {
     private final Map<Peer, List<Follower>> followersByPeer = new LinkedHashMap<>();
     private final Map<Follower, SlotReport> reports = new LinkedHashMap<>();
     private int pendingReplies;
-    private boolean abandoned;
 
     CheckBatch(Rows rows) {
         this.rows = rows;
@@ -69,8 +67,24 @@ final class CheckBatch {
                             .option(Option.MODE, RowDigests.MODE)
                             .value(slotTerms.encode())
                             .build(),
-                    new DigestHandler(followers));
+                    new ReplyOrLoss(reply -> onDigests(followers, reply)));
         });
+    }
+
+    private void onDigests(List<Follower> followers, Reply reply) {
+        pendingReplies--;
+        byte[] block = reply.block();
+        if (!reply.isOk() || block == null) {
+            return;
+        }
+        Map<Integer, SlotReport> bySlot = new LinkedHashMap<>();
+        SlotReport.decode(block).forEach(report -> bySlot.put(report.slot(), report));
+        for (Follower follower : followers) {
+            SlotReport report = bySlot.get(follower.role().slot().number());
+            if (report != null) {
+                reports.put(follower, report);
+            }
+        }
     }
 
     /** Continues the local scans. */
@@ -90,55 +104,22 @@ final class CheckBatch {
                         .allMatch(scan -> scan == null || scan.done());
     }
 
-    /** Returns the followers that were queried about this slot. */
-    List<Follower> queriedFollowers(SlotCheck check) {
-        return queriedFollowers.getOrDefault(check, List.of());
-    }
-
-    /** Returns the follower's report; null if there is none. */
-    @Nullable
-    SlotReport report(Follower follower) {
-        return reports.get(follower);
+    /** Compares the reports of the followers that were queried about one slot. */
+    void compare(long now, SlotCheck check, MismatchHandler mismatches) {
+        for (Follower follower : queriedFollowers.getOrDefault(check, List.of())) {
+            if (check.compare(now, follower, reports.get(follower))) {
+                mismatches.onReplicaMismatch(follower);
+            }
+        }
     }
 
     /** Abandons the batch and closes its scans. */
     void abandon() {
-        abandoned = true;
         for (SlotCheck check : checks()) {
             SlotScan scan = check.scan();
             if (scan != null) {
                 scan.close();
             }
-        }
-    }
-
-    private final class DigestHandler implements Peer.ReplyHandler {
-        private final List<Follower> followers;
-
-        DigestHandler(List<Follower> followers) {
-            this.followers = followers;
-        }
-
-        @Override
-        public void reply(Reply reply) {
-            pendingReplies--;
-            byte[] block = reply.block();
-            if (abandoned || !reply.isOk() || block == null) {
-                return;
-            }
-            Map<Integer, SlotReport> bySlot = new LinkedHashMap<>();
-            SlotReport.decode(block).forEach(report -> bySlot.put(report.slot(), report));
-            for (Follower follower : followers) {
-                SlotReport report = bySlot.get(follower.role().slot().number());
-                if (report != null) {
-                    reports.put(follower, report);
-                }
-            }
-        }
-
-        @Override
-        public void lost() {
-            pendingReplies--;
         }
     }
 }

@@ -2,12 +2,10 @@ package io.ringkv.node.core.replication.scrub;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 
 /**
@@ -15,7 +13,7 @@ import java.util.Set;
  * at most once, is checked at most once at a time, and has a cooldown of a second after a check. If the queue is full,
  * further slots are left to the regular scrub.
  */
-public final class ReadRepairQueue {
+public final class ReadRepairQueue implements SlotChecks.CheckSource {
     static final int SLOTS_MAX = 1_024;
     private static final long COOLDOWN_NANOS = 1_000_000_000L;
 
@@ -35,7 +33,7 @@ public final class ReadRepairQueue {
         }
     }
 
-    /** Returns the next slot, whose check starts now; null if there is none. */
+    @Override
     public @Nullable Integer take(long now) {
         endCooldowns(now);
         Iterator<Integer> next = waiting.iterator();
@@ -49,14 +47,8 @@ public final class ReadRepairQueue {
     }
 
     private void endCooldowns(long now) {
-        Queue<Integer> cooledDown = new ArrayDeque<>();
-        for (Map.Entry<Integer, Long> cooldown : coolingDown.entrySet()) {
-            if (cooldown.getValue() > now) {
-                break;
-            }
-            cooledDown.add(cooldown.getKey());
-        }
-        for (Integer slot : cooledDown) {
+        while (!coolingDown.isEmpty() && coolingDown.values().iterator().next() <= now) {
+            Integer slot = coolingDown.keySet().iterator().next();
             coolingDown.remove(slot);
             if (requestedAgain.remove(slot)) {
                 request(slot);
@@ -65,6 +57,7 @@ public final class ReadRepairQueue {
     }
 
     /** Finishes the check of a slot and starts its cooldown. */
+    @Override
     public void finished(long now, int slot) {
         inProgress.remove(slot);
         coolingDown.put(slot, now + COOLDOWN_NANOS);

@@ -18,9 +18,17 @@ import java.util.Locale;
  * all} request the checks. This class handles {@code REPAIR} and makes no decisions itself.
  */
 public final class Repair implements StatsSource {
+    private static final String READ_MATCH = "read-match";
+    private static final String READ_REPAIRED = "read-repaired";
+    private static final String READ_NOT_COMPARABLE = "read-not-comparable";
+
     private final MismatchHandler mismatches;
     private final Scrub scrub;
-    private final ReadRepair readRepair;
+    /**
+     * Checks the slots of reads at level {@code all} earlier than the scrub would. The reads do not wait for the check.
+     * However many such reads there are, it takes no more steps in a tick than a background scrub.
+     */
+    private final SlotChecks readRepair;
 
     /** @param readRepairQueue the slots of reads at level {@code all} */
     public Repair(
@@ -32,7 +40,7 @@ public final class Repair implements StatsSource {
             NodeTiming timing) {
         this.mismatches = new MismatchHandler(catchUp, ports.disk(), ports.journal());
         this.scrub = new Scrub(roles, rows, mismatches, ports.journal(), timing);
-        this.readRepair = new ReadRepair(roles, readRepairQueue, rows, mismatches);
+        this.readRepair = new SlotChecks(roles, rows, mismatches, readRepairQueue);
     }
 
     /** Returns the number of replicas whose rows differed from this node's since the process started. */
@@ -53,7 +61,7 @@ public final class Repair implements StatsSource {
     /** Does a few steps, so that clients are not delayed. */
     public void tick(long now) {
         if (!mismatches.localRowsCorrupt()) {
-            readRepair.tick(now);
+            readRepair.tick(now, SlotChecks.BACKGROUND_STEPS_PER_TICK);
         }
         scrub.tick(now);
     }
@@ -76,13 +84,20 @@ public final class Repair implements StatsSource {
                         ErrorCode.BAD_ARGUMENT,
                         "REPAIR takes STATUS or START, not " + request.argument(0));
         };
-        return reply.isOk() ? readRepair.addedTo(reply) : reply;
+        CheckTally ofReads = readRepair.tally();
+        return reply.isOk()
+                ? reply.with(READ_MATCH, ofReads.match)
+                        .with(READ_REPAIRED, ofReads.repaired)
+                        .with(READ_NOT_COMPARABLE, ofReads.notComparable)
+                : reply;
     }
 
     @Override
     public Reply addStats(Reply stats) {
-        return readRepair
-                .addStats(stats)
+        CheckTally ofReads = readRepair.tally();
+        return stats.withItem(StatsSource.count(READ_MATCH, ofReads.match))
+                .withItem(StatsSource.count(READ_REPAIRED, ofReads.repaired))
+                .withItem(StatsSource.count(READ_NOT_COMPARABLE, ofReads.notComparable))
                 .withItem(StatsSource.count("copies-differing", mismatchCount()));
     }
 }

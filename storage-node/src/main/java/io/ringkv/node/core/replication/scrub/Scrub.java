@@ -30,11 +30,15 @@ final class Scrub implements SlotChecks.CheckSource {
     private final SlotChecks checks;
     private final Deque<Integer> waiting = new ArrayDeque<>();
 
-    private ScrubTally tally;
+    private long number;
+    /** The number of slots to check, including those of databases 1–15. */
+    private int slots;
+    /** Databases 1–15 are counted separately, because the first release of {@code kv} knows only the slots of database 0. */
+    private int databases;
+
     private boolean running;
     private boolean atFullSpeed;
     private long startedAt;
-    private long slotsStarted;
     private long nextAt;
     private long completedAt = -1;
 
@@ -48,8 +52,7 @@ final class Scrub implements SlotChecks.CheckSource {
         this.mismatches = mismatches;
         this.journal = journal;
         this.intervalNanos = timing.housekeeping().scrubIntervalNanos();
-        this.checks = new SlotChecks(rows, mismatches, this);
-        this.tally = new ScrubTally(0, 0, 0, checks.tally());
+        this.checks = new SlotChecks(roles, rows, mismatches, this);
     }
 
     /** Call once, at process startup. */
@@ -60,7 +63,7 @@ final class Scrub implements SlotChecks.CheckSource {
     /** Handles {@code REPAIR START}. */
     Reply startNow(long now) {
         if (running && atFullSpeed) {
-            return Repair.stillRuns(tally.number());
+            return Repair.stillRuns(number);
         }
         if (mismatches.localRowsCorrupt()) {
             return Reply.error(ErrorCode.STORE_ERROR, "this node's stored rows are corrupt");
@@ -71,7 +74,18 @@ final class Scrub implements SlotChecks.CheckSource {
 
     /** Handles {@code REPAIR STATUS}. */
     Reply status(long now) {
-        Reply reply = tally.addedTo(Reply.ok().with("state", running ? "running" : "idle"));
+        CheckTally tally = checks.tally();
+        Reply reply = Reply.ok()
+                .with("state", running ? "running" : "idle")
+                .with("sweep", number)
+                .with("slots", slots - databases)
+                .with("checked", tally.slots)
+                .with("databases", databases)
+                .with("databases-checked", tally.databases)
+                .with("match", tally.match)
+                .with("repaired", tally.repaired)
+                .with("not-comparable", tally.notComparable)
+                .with("rows", tally.rows);
         if (running) {
             reply = reply.with("pace", atFullSpeed ? "full" : "leisure");
         }
@@ -84,13 +98,13 @@ final class Scrub implements SlotChecks.CheckSource {
         checks.startOver();
         waiting.clear();
         waiting.addAll(roles.slots());
-        int databases = (int)
+        number++;
+        slots = waiting.size();
+        databases = (int)
                 waiting.stream().filter(slot -> Slots.databaseOf(slot) > 0).count();
-        tally = new ScrubTally(tally.number() + 1, waiting.size(), databases, checks.tally());
         running = true;
         atFullSpeed = full;
         startedAt = now;
-        slotsStarted = 0;
         nextAt = now + intervalNanos;
     }
 
@@ -118,26 +132,20 @@ final class Scrub implements SlotChecks.CheckSource {
 
     /** Returns the next slot. The slots are spread over the interval. */
     @Override
-    public @Nullable SlotCheck next(long now) {
-        long pause = Math.min(PAUSE_NANOS_MAX, intervalNanos / Math.max(1, tally.slots()));
-        boolean isDue = atFullSpeed || now - startedAt >= slotsStarted * pause;
-        if (waiting.isEmpty() || !isDue) {
-            return null;
-        }
-        slotsStarted++;
-        return new SlotCheck(roles, waiting.remove());
-    }
-
-    @Override
-    public void onFinished(long now, SlotCheck check) {
-        // The check has been counted, and the scrub continues by itself.
+    public @Nullable Integer take(long now) {
+        long pause = Math.min(PAUSE_NANOS_MAX, intervalNanos / Math.max(1, slots));
+        boolean isDue = atFullSpeed || now - startedAt >= (slots - waiting.size()) * pause;
+        return isDue ? waiting.poll() : null;
     }
 
     private void end(long now) {
         running = false;
         completedAt = now;
-        if (atFullSpeed || !tally.allMatch()) {
-            journal.event(tally.toString());
+        CheckTally tally = checks.tally();
+        if (atFullSpeed || tally.repaired > 0 || tally.notComparable > 0) {
+            journal.event("sweep " + number + ": " + (tally.slots + tally.databases) + " of "
+                    + slots + " slots, " + tally.match + " replicas match, " + tally.repaired
+                    + " repaired, " + tally.notComparable + " not comparable");
         }
     }
 }

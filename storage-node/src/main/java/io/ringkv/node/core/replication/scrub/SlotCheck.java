@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.scrub;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.Follower;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
@@ -12,6 +13,7 @@ import io.ringkv.protocol.view.Disk;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,16 +158,13 @@ final class SlotCheck {
 
     /** Adds the results of a finished check. A slot whose role has moved away counts as not comparable. */
     void addTo(CheckTally tally) {
-        int matches = count(Outcome.MATCH);
-        int repairs = count(Outcome.REPAIRED);
-        tally.checked(slot, matches, repairs, isServedHere() ? unresolvedVoters() : 1);
-    }
-
-    private int count(Outcome wanted) {
-        int count = 0;
-        for (Outcome outcome : outcomes.values()) {
-            count += outcome == wanted ? 1 : 0;
+        if (Slots.databaseOf(slot) == 0) {
+            tally.slots++;
+        } else {
+            tally.databases++;
         }
-        return count;
+        tally.match += Collections.frequency(outcomes.values(), Outcome.MATCH);
+        tally.repaired += Collections.frequency(outcomes.values(), Outcome.REPAIRED);
+        tally.notComparable += isServedHere() ? unresolvedVoters() : 1;
     }
 }

@@ -1,6 +1,6 @@
 package io.ringkv.node.core.replication.scrub;
 
-import io.ringkv.node.core.replication.primary.Follower;
+import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotScan;
 
@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 
 /**
  * Runs the replica checks of one source, a batch at a time and a few steps in each tick. It retries checks of replicas
@@ -23,14 +22,15 @@ final class SlotChecks {
 
     /** Requests checks of slots. */
     interface CheckSource {
-        /** Returns the next check that is due; null if there is none now. */
+        /** Returns the next slot that is due, whose check starts now; null if there is none. */
         @Nullable
-        SlotCheck next(long now);
+        Integer take(long now);
 
         /** Called when a check has finished and its results have been counted. */
-        void onFinished(long now, SlotCheck check);
+        default void finished(long now, int slot) {}
     }
 
+    private final RoleTable roles;
     private final Rows rows;
     private final MismatchHandler mismatches;
     private final CheckSource source;
@@ -40,7 +40,8 @@ final class SlotChecks {
     private @Nullable CheckBatch batch;
     private CheckTally tally = new CheckTally();
 
-    SlotChecks(Rows rows, MismatchHandler mismatches, CheckSource source) {
+    SlotChecks(RoleTable roles, Rows rows, MismatchHandler mismatches, CheckSource source) {
+        this.roles = roles;
         this.rows = rows;
         this.mismatches = mismatches;
         this.source = source;
@@ -93,11 +94,11 @@ final class SlotChecks {
             }
         }
         while (stepBudget > 0 && slotBudget > 0) {
-            SlotCheck check = source.next(now);
-            if (check == null) {
+            Integer slot = source.take(now);
+            if (slot == null) {
                 break;
             }
-            stepBudget -= next.add(now, check, stepBudget);
+            stepBudget -= next.add(now, new SlotCheck(roles, slot), stepBudget);
             slotBudget--;
         }
         if (!next.checks().isEmpty()) {
@@ -115,13 +116,13 @@ final class SlotChecks {
         for (SlotCheck check : current.checks()) {
             SlotScan own = check.scan();
             if (own != null) {
-                tally.read(own.rows());
+                tally.rows += own.rows();
                 if (!own.matchesExpected()) {
                     mismatches.onLocalMismatch(own);
                     return;
                 }
             }
-            compare(now, current, check);
+            current.compare(now, check, mismatches);
             if (check.isFinished(now)) {
                 end(now, check);
             } else {
@@ -130,17 +131,8 @@ final class SlotChecks {
         }
     }
 
-    private void compare(long now, CheckBatch current, SlotCheck check) {
-        List<Follower> queried = current.queriedFollowers(check);
-        for (Follower follower : queried) {
-            if (check.compare(now, follower, current.report(follower))) {
-                mismatches.onReplicaMismatch(follower);
-            }
-        }
-    }
-
     private void end(long now, SlotCheck check) {
         check.addTo(tally);
-        source.onFinished(now, check);
+        source.finished(now, check.slot());
     }
 }
