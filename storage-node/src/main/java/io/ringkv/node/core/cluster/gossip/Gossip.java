@@ -6,6 +6,7 @@ import io.ringkv.protocol.Item;
 import io.ringkv.protocol.view.View;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -169,10 +170,7 @@ public final class Gossip {
     /** Moves this many randomly chosen nodes to the front. */
     private void shuffle(List<String> nodes, int first) {
         for (int i = 0; i < first; i++) {
-            int other = random.nextInt(i, nodes.size());
-            String node = nodes.get(i);
-            nodes.set(i, nodes.get(other));
-            nodes.set(other, node);
+            Collections.swap(nodes, i, random.nextInt(i, nodes.size()));
         }
     }
 

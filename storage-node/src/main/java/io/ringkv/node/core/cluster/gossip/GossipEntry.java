@@ -48,19 +48,10 @@ public record GossipEntry(
                         suspectors.stream().filter(isKnown).toList());
     }
 
-    void append(StringBuilder text) {
-        text.append(id)
-                .append(" start=")
-                .append(processIncarnation)
-                .append(" inc=")
-                .append(swimIncarnation)
-                .append(" addr=")
-                .append(address);
-        if (isSuspect()) {
-            text.append(" state=suspect by=").append(String.join(",", suspectors));
-        } else {
-            text.append(" state=alive");
-        }
+    String line() {
+        String state = isSuspect() ? "suspect by=" + String.join(",", suspectors) : "alive";
+        return id + " start=" + processIncarnation + " inc=" + swimIncarnation + " addr=" + address
+                + " state=" + state;
     }
 
     /** @throws IllegalArgumentException if the line is not a valid entry */

@@ -7,6 +7,7 @@ import io.ringkv.node.core.cluster.peer.ClusterClock;
 import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.cluster.peer.ReplyOrLoss;
 import io.ringkv.node.core.cluster.peer.ViewFetch;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.StatsSource;
@@ -145,7 +146,16 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
                     .argument(member.host())
                     .argument(Integer.toString(member.port()))
                     .build();
-            peers.of(helper).sendRequest(probe, new ProbeReplyHandler(target));
+            peers.of(helper)
+                    .sendRequest(probe, new ReplyOrLoss(reply -> onProbeReply(target, reply)));
+        }
+    }
+
+    /** A helper's error or missing reply says nothing about the target. */
+    private void onProbeReply(String target, Reply reply) {
+        String reachable = reply.isOk() ? reply.field("reachable") : null;
+        if (reachable != null) {
+            gossip.probed(now, target, reachable.equals("1"));
         }
     }
 
@@ -175,8 +185,10 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
             }
             gossip.onReply(now, message(reply));
             if (catalog != null && catalog.isBehind(reply.longField("users", 0))) {
+                // If the reply is lost, the next round asks again.
                 peers.of(node)
-                        .sendRequest(Request.of(Verb.GET_USERS), new UsersReplyHandler(catalog));
+                        .sendRequest(
+                                Request.of(Verb.GET_USERS), new ReplyOrLoss(catalog::received));
             }
         }
 
@@ -195,39 +207,6 @@ public final class GossipLink implements Gossip.Transport, DurableView.Listener,
         @Override
         public void lost() {
             gossip.lost(now, node);
-        }
-    }
-
-    private record UsersReplyHandler(CatalogSync catalog) implements Peer.ReplyHandler {
-        @Override
-        public void reply(Reply reply) {
-            catalog.received(reply);
-        }
-
-        @Override
-        public void lost() {
-            // The next round asks again.
-        }
-    }
-
-    private final class ProbeReplyHandler implements Peer.ReplyHandler {
-        private final String target;
-
-        ProbeReplyHandler(String target) {
-            this.target = target;
-        }
-
-        @Override
-        public void reply(Reply reply) {
-            String reachable = reply.isOk() ? reply.field("reachable") : null;
-            if (reachable != null) {
-                gossip.probed(now, target, reachable.equals("1"));
-            }
-        }
-
-        @Override
-        public void lost() {
-            // A helper's missing reply says nothing about the target.
         }
     }
 }

@@ -6,7 +6,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -55,21 +55,15 @@ public record GossipMessage(String from, long epoch, List<GossipEntry> entries) 
     }
 
     private byte[] block() {
-        StringBuilder text = new StringBuilder(80 * entries.size());
-        for (GossipEntry entry : entries) {
-            text.append(text.length() == 0 ? "" : "\n");
-            entry.append(text);
-        }
-        return text.toString().getBytes(StandardCharsets.UTF_8);
+        List<String> lines = entries.stream().map(GossipEntry::line).toList();
+        return String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
     }
 
     private static List<GossipEntry> entries(byte[] block) {
-        List<GossipEntry> entries = new ArrayList<>();
-        for (String line : new String(block, StandardCharsets.UTF_8).split("\n", -1)) {
-            if (!line.isEmpty() && entries.size() < ENTRIES_MAX) {
-                entries.add(GossipEntry.parse(line));
-            }
-        }
-        return entries;
+        return Arrays.stream(new String(block, StandardCharsets.UTF_8).split("\n", -1))
+                .filter(line -> !line.isEmpty())
+                .limit(ENTRIES_MAX)
+                .map(GossipEntry::parse)
+                .toList();
     }
 }

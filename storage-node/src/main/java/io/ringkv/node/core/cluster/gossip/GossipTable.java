@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -144,7 +146,7 @@ final class GossipTable {
      * and some others round-robin.
      */
     List<GossipEntry> entriesFor(String to) {
-        List<GossipRow> chosen = new ArrayList<>();
+        Set<GossipRow> chosen = new LinkedHashSet<>();
         chosen.add(own());
         GossipRow receiver = rows.get(to);
         if (receiver != null && receiver.isSuspect()) {
@@ -154,20 +156,14 @@ final class GossipTable {
                 Comparator.comparingInt((GossipRow row) -> row.retransmitsLeft).reversed());
         for (GossipRow row : updates.subList(0, Math.min(updates.size(), UPDATES_MAX))) {
             row.retransmitsLeft--;
-            add(chosen, row);
+            chosen.add(row);
         }
         updates.removeIf(row -> row.retransmitsLeft <= 0);
         for (int i = 0; i < Math.min(OTHERS_MAX, order.size()); i++) {
             roundRobinIndex = (roundRobinIndex + 1) % order.size();
-            add(chosen, order.get(roundRobinIndex));
+            chosen.add(order.get(roundRobinIndex));
         }
         return chosen.stream().map(GossipRow::entry).toList();
-    }
-
-    private static void add(List<GossipRow> chosen, GossipRow row) {
-        if (!chosen.contains(row)) {
-            chosen.add(row);
-        }
     }
 
     /** Returns the members that this node itself suspects and that the view expects to be alive. */

@@ -248,9 +248,7 @@ class GossipTest implements Gossip.Transport {
         gossip.onMessage(now, from("n2", 17, alive("n3", GossipEntry.SWIM_INCARNATION_MAX)));
         gossip.onMessage(
                 now, from("n2", 17, entryOf("n3", GossipEntry.SWIM_INCARNATION_MAX, "n2")));
-        StringBuilder line = new StringBuilder();
-        entryAbout("n3").append(line);
-        assertThat(GossipEntry.parse(line.toString()))
+        assertThat(GossipEntry.parse(entryAbout("n3").line()))
                 .isEqualTo(alive("n3", GossipEntry.SWIM_INCARNATION_MAX));
     }
 
