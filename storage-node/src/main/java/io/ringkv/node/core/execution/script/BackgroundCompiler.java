@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /** Compiles scripts that are too long for one event loop turn in the background, one after the other. */
 final class BackgroundCompiler {
@@ -25,13 +26,6 @@ final class BackgroundCompiler {
             ErrorCode.OVERLOADED, "too many long scripts are being loaded here; try again later");
     private static final Reply TOO_LONG = Reply.error(
             ErrorCode.TOO_LARGE, "the script is too long to be compiled in time; shorten it");
-
-    /** Receives the compiled script, which no other thread uses any more, or the error. */
-    interface CompileCallback<T> {
-        void compiled(T result);
-
-        void failed(Reply error);
-    }
 
     private final Background background;
     private final NodeBounds bounds;
@@ -45,12 +39,16 @@ final class BackgroundCompiler {
         this.bounds = bounds;
     }
 
-    <T> void compile(BiFunction<Scripts, ExecutionBudget, T> task, CompileCallback<T> callback) {
+    /** @param onCompiled receives the result, which no other thread uses any more */
+    <T> void compile(
+            BiFunction<Scripts, ExecutionBudget, T> task,
+            Consumer<T> onCompiled,
+            Consumer<Reply> onFailure) {
         if (waiting.size() == WAITING_MAX) {
-            callback.failed(TOO_MANY);
+            onFailure.accept(TOO_MANY);
             return;
         }
-        waiting.add(new Compilation<>(task, callback));
+        waiting.add(new Compilation<>(task, onCompiled, onFailure));
         startNext();
     }
 
@@ -76,13 +74,18 @@ final class BackgroundCompiler {
 
     private final class Compilation<T> implements Background.Work {
         private final BiFunction<Scripts, ExecutionBudget, T> task;
-        private final CompileCallback<T> callback;
+        private final Consumer<T> onCompiled;
+        private final Consumer<Reply> onFailure;
         private @Nullable T compiled;
         private Reply failure = TOO_LONG;
 
-        Compilation(BiFunction<Scripts, ExecutionBudget, T> task, CompileCallback<T> callback) {
+        Compilation(
+                BiFunction<Scripts, ExecutionBudget, T> task,
+                Consumer<T> onCompiled,
+                Consumer<Reply> onFailure) {
             this.task = task;
-            this.callback = callback;
+            this.onCompiled = onCompiled;
+            this.onFailure = onFailure;
         }
 
         @Override
@@ -109,9 +112,9 @@ final class BackgroundCompiler {
             compiling = false;
             T script = compiled;
             if (script == null) {
-                callback.failed(failure);
+                onFailure.accept(failure);
             } else {
-                callback.compiled(script);
+                onCompiled.accept(script);
             }
             startNext();
         }

@@ -177,28 +177,22 @@ public final class Functions {
                 (scripts, budget) -> librarySources.stream()
                         .map(source -> scripts.library(source, budget))
                         .toList(),
-                new BackgroundCompiler.CompileCallback<List<Library>>() {
-                    @Override
-                    public void compiled(List<Library> libraries) {
-                        Request change;
-                        try {
-                            change = LibraryChange.restore(
-                                    new Libraries(libraries).encode(), policy);
-                        } catch (IllegalArgumentException e) {
-                            finish(LibraryChange.refusal(e));
-                            return;
-                        }
-                        change(change, libraries);
-                    }
+                libraries -> restore(libraries, policy),
+                // The text of a compilation error has its code already.
+                error -> finish(
+                        error.isError(ErrorCode.BAD_ARGUMENT)
+                                ? Reply.error(ErrorCode.COMMAND_FAILED, error.text())
+                                : error));
+    }
 
-                    @Override
-                    public void failed(Reply error) {
-                        // The text of a compilation error has its code already.
-                        finish(
-                                error.isError(ErrorCode.BAD_ARGUMENT)
-                                        ? Reply.error(ErrorCode.COMMAND_FAILED, error.text())
-                                        : error);
-                    }
-                });
+    private void restore(List<Library> libraries, Libraries.Policy policy) {
+        Request change;
+        try {
+            change = LibraryChange.restore(new Libraries(libraries).encode(), policy);
+        } catch (IllegalArgumentException e) {
+            finish(LibraryChange.refusal(e));
+            return;
+        }
+        change(change, libraries);
     }
 }

@@ -244,21 +244,16 @@ public final class ScriptTable implements Peers.Listener {
             cache(new ScriptSource(source), true);
             compiler.compile(
                     (own, budget) -> own.compile(source, budget),
-                    new BackgroundCompiler.CompileCallback<Script>() {
-                        @Override
-                        public void compiled(Script script) {
-                            scripts.adopt(script);
-                            broadcast(peerRequest(source, true));
-                            respond.accept(loadedReply(script));
+                    script -> {
+                        scripts.adopt(script);
+                        broadcast(peerRequest(source, true));
+                        respond.accept(loadedReply(script));
+                    },
+                    cause -> {
+                        if (isNew) {
+                            evict(Script.digest(source));
                         }
-
-                        @Override
-                        public void failed(Reply cause) {
-                            if (isNew) {
-                                evict(Script.digest(source));
-                            }
-                            respond.accept(cause);
-                        }
+                        respond.accept(cause);
                     });
         }
     }

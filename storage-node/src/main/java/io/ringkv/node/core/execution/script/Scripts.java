@@ -153,12 +153,10 @@ public final class Scripts {
     }
 
     private ScriptEngine engine() {
-        ScriptEngine instance = engine;
-        if (instance == null) {
-            instance = new ScriptEngine(bytesMax);
-            engine = instance;
+        if (engine == null) {
+            engine = new ScriptEngine(bytesMax);
         }
-        return instance;
+        return engine;
     }
 
     /**
