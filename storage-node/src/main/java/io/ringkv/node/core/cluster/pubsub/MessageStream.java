@@ -99,12 +99,9 @@ final class MessageStream {
     }
 
     void addSubscription(long now, Topic topic, int count) {
-        next(now)
-                .writeByte('S')
-                .writeByte(topic.kind().ordinal())
-                .writeInt(topic.bytes().length)
-                .writeBytes(topic.bytes())
-                .writeInt(count);
+        next(now).writeByte('S').writeByte(topic.kind().ordinal());
+        WireFields.writeBytes(topic.bytes(), open);
+        open.writeInt(count);
     }
 
     void addComplete(long now) {
@@ -114,8 +111,8 @@ final class MessageStream {
     void addMessage(long now, Message message) {
         next(now).writeByte('M').writeByte(message.kind().ordinal());
         lastFrameOfConcern = lastFrame + 1;
-        open.writeInt(message.channel().length).writeBytes(message.channel());
-        open.writeInt(message.payload().length).writeBytes(message.payload());
+        WireFields.writeBytes(message.channel(), open);
+        WireFields.writeBytes(message.payload(), open);
     }
 
     /** Makes the delivery wait for everything that has been added so far. */

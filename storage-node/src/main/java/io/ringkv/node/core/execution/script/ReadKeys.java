@@ -3,6 +3,7 @@ package io.ringkv.node.core.execution.script;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.execution.buffer.OperationStore;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;
 import io.ringkv.protocol.Reply;
@@ -89,14 +90,10 @@ public final class ReadKeys {
     }
 
     public static byte[] encode(Collection<Read> reads) {
-        ByteBuf out = Unpooled.buffer();
-        for (Read read : reads) {
-            out.writeInt(read.key.length)
-                    .writeBytes(read.key)
-                    .writeLong(read.position.term())
-                    .writeLong(read.position.sequence());
-        }
-        return ByteBufUtil.getBytes(out);
+        return WireFields.encode(out -> reads.forEach(read -> {
+            WireFields.writeBytes(read.key, out);
+            WireFields.writeVersion(read.position, out);
+        }));
     }
 
     /** Throws IllegalArgumentException or IndexOutOfBoundsException if the bytes are malformed. */
