@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
 
 /** The connections of this node that have subscriptions, and the delivery of messages to them. */
-public final class LocalSubscribers implements MessageLinks.Receiver {
+public final class LocalSubscribers {
     private static final class Subscriber {
         final Map<Topic.Kind, Set<Topic>> topics = new EnumMap<>(Topic.Kind.class);
 
@@ -98,11 +98,6 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
         }
     }
 
-    @Override
-    public void received(Message message, boolean isFromOtherNode) {
-        deliver(message, table.matching(message), isFromOtherNode);
-    }
-
     void deliver(
             Message message,
             List<SubscriptionTable.Subscribers> matching,
@@ -129,8 +124,8 @@ public final class LocalSubscribers implements MessageLinks.Receiver {
         }
     }
 
-    @Override
-    public void gap(String reason) {
+    /** Call this method if the subscribers of this node may have missed messages. */
+    void gap(String reason) {
         disconnect(byConnection.keySet(), reason);
     }
 

@@ -31,14 +31,6 @@ import java.util.function.Predicate;
  * the gossip of a majority says so.
  */
 final class MessageLinks {
-    /** Takes what other nodes send. */
-    interface Receiver {
-        void received(Message message, boolean isFromOtherNode);
-
-        /** The subscribers of this node may have missed messages. */
-        void gap(String reason);
-    }
-
     private static final long ACKNOWLEDGEMENT_NANOS = 5_000_000_000L;
 
     /** A node that was paused suspects the others until it has connected to them again. */
@@ -99,7 +91,7 @@ final class MessageLinks {
 
         @Override
         public void message(Message message) {
-            receiver.received(message, !config.isOfThisNode(peer.id()));
+            subscribers.deliver(message, table.matching(message), !config.isOfThisNode(peer.id()));
         }
 
         /** Returns whether the peer needed invalidations, which this node will no longer create. */
@@ -116,7 +108,7 @@ final class MessageLinks {
     private final Peers peers;
     private final Predicate<String> isSuspected;
     private final SubscriptionTable table;
-    private final Receiver receiver;
+    private final LocalSubscribers subscribers;
     private final Map<String, Link> links = new TreeMap<>();
 
     /** The links that have an outbound stream, which are those of the living nodes. */
@@ -135,13 +127,13 @@ final class MessageLinks {
             Peers peers,
             Predicate<String> isSuspected,
             SubscriptionTable table,
-            Receiver receiver) {
+            LocalSubscribers subscribers) {
         this.config = config;
         this.views = views;
         this.peers = peers;
         this.isSuspected = isSuspected;
         this.table = table;
-        this.receiver = receiver;
+        this.subscribers = subscribers;
     }
 
     /** Whether this node knows the subscriptions of all living nodes (rule P1). */
@@ -206,7 +198,7 @@ final class MessageLinks {
             link.inFrame = 0;
             link.hasInbound = true;
             if (frame.has(Option.GAP)) {
-                receiver.gap("it may have missed messages from " + from.node());
+                subscribers.gap("it may have missed messages from " + from.node());
             }
             // The peer may have accepted this node's stream and dropped it again, which only a
             // further frame would show.
@@ -263,7 +255,7 @@ final class MessageLinks {
         isCutOff = now - majorityAt > MINORITY_NANOS
                 || living.stream().anyMatch(link -> link.disconnectedAt < now - UNREACHABLE_NANOS);
         if (isCutOff) {
-            receiver.gap("this node is cut off from other nodes");
+            subscribers.gap("this node is cut off from other nodes");
         }
         completions.forEach(Runnable::run);
     }

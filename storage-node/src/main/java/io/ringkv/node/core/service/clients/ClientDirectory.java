@@ -78,14 +78,10 @@ final class ClientDirectory {
         }
     }
 
-    static boolean changesPause(Args args) {
-        return args.name().equals("client|pause") || args.name().equals("client|unpause");
-    }
-
     private Reply runHere(Args args, long callerId) {
         List<ClientInfo> selected;
         try {
-            if (changesPause(args)) {
+            if (args.name().equals("client|pause") || args.name().equals("client|unpause")) {
                 PauseOptions pause = PauseOptions.parse(args);
                 network.pauseClients(pause.nanos(), pause.onlyWrites());
                 return Reply.ok().withBlock(new byte[0]);

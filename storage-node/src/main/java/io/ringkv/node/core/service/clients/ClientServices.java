@@ -99,7 +99,7 @@ public final class ClientServices implements Service, StatsSource {
         this.trackedKeys = new TrackedKeys(
                 network,
                 roles,
-                storage.rows()::find,
+                storage.rows(),
                 ports.memory(),
                 this::invalidateLocal,
                 expiries::expirePromptly);
@@ -181,9 +181,8 @@ public final class ClientServices implements Service, StatsSource {
     /** Executes a command that concerns connections. */
     public void call(long connection, long sequence, Request call) {
         Consumer<Reply> respond = reply -> network.sendReply(connection, sequence, reply);
-        Args args = Args.of(call);
-        switch (args.name()) {
-            case "client|list", "client|kill", "client|unblock" ->
+        switch (Args.of(call).name()) {
+            case "client|list", "client|kill", "client|unblock", "client|pause", "client|unpause" ->
                 directory.request(connection, call, respond);
             case "ping" -> {
                 if (caches.receivesInvalidations(connection)) {
@@ -197,15 +196,8 @@ public final class ClientServices implements Service, StatsSource {
                 broker.subscribers().unsubscribeAll(connection);
                 respond.accept(Reply.ok());
             }
-            default -> {
-                if (ClientDirectory.changesPause(args)) {
-                    directory.request(connection, call, respond);
-                } else if (args.name().equals("client|tracking")) {
-                    setTracking(connection, call, respond);
-                } else {
-                    pubSub.request(connection, call, respond);
-                }
-            }
+            case "client|tracking" -> setTracking(connection, call, respond);
+            default -> pubSub.request(connection, call, respond);
         }
     }
 

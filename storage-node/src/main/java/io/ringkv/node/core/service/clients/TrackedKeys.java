@@ -5,16 +5,14 @@ import io.ringkv.model.actor.Network;
 import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.memory.Reservation;
-import io.ringkv.model.record.Row;
 import io.ringkv.node.core.execution.buffer.WatchPosition;
 import io.ringkv.node.core.execution.script.ReadKeys;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.storage.rows.Key;
+import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.Push;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,17 +37,11 @@ public final class TrackedKeys {
     /** Beyond this, keys are invalidated unseen, because reading them would stall the event loop. */
     private static final int LOOKUPS_MAX = 256;
 
-    @FunctionalInterface
-    interface RowSource {
-        @Nullable
-        Row newest(Key key);
-    }
-
     private record Readers(int database, Set<Long> connections) {}
 
     private final Network network;
     private final RoleTable roles;
-    private final RowSource rows;
+    private final Rows rows;
     private final Runnable onTracked;
     private final Reservation memory;
     private final Consumer<Push> invalidateLocal;
@@ -61,7 +53,7 @@ public final class TrackedKeys {
     TrackedKeys(
             Network network,
             RoleTable roles,
-            RowSource rows,
+            Rows rows,
             MemoryAccount account,
             Consumer<Push> invalidateLocal,
             Runnable onTracked) {
@@ -105,7 +97,7 @@ public final class TrackedKeys {
                 isCurrent = ++lookups <= LOOKUPS_MAX
                         && WatchPosition.isUnchanged(
                                 role.slot().watermarks().purged(),
-                                rows.newest(new Key(slot, read.key())),
+                                rows.find(new Key(slot, read.key())),
                                 read.position());
             }
             if (isCurrent) {
