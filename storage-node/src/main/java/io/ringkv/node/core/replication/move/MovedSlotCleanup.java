@@ -109,14 +109,6 @@ public final class MovedSlotCleanup {
         return remaining;
     }
 
-    /**
-     * Returns the slot's assignment if this disk is in neither the current nor the pending replica set; otherwise null.
-     */
-    private @Nullable Assignment assignmentIfMovedAway(Slot slot) {
-        Assignment assignment = views.view().assignment(slot.number());
-        return assignment == null || assignment.isVoterOrLearner(self) ? null : assignment;
-    }
-
     private void onReply(long now, Reply reply) {
         byte[] block = reply.block();
         if (reply.isOk() && block != null) {
@@ -133,8 +125,10 @@ public final class MovedSlotCleanup {
         int remaining = throttle.busy() ? ROWS_PER_BUSY_TICK : ROWS_PER_TICK;
         while (remaining > 0 && !released.isEmpty()) {
             ReleasedSlot next = released.element();
-            Assignment assignment = assignmentIfMovedAway(next.slot);
-            boolean isReleased = assignment != null && assignment.term() == next.term;
+            Assignment assignment = views.view().assignment(next.slot.number());
+            boolean isReleased = assignment != null
+                    && assignment.term() == next.term
+                    && !assignment.isVoterOrLearner(self);
             remaining -= isReleased ? drop(next.slot, remaining) : 0;
             if (!isReleased || next.slot.isEmpty()) {
                 released.remove();

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
@@ -212,11 +213,8 @@ public final class PrimaryHandoff implements PlannedTermSwitch.SwitchPolicy {
                         .set(role.slot().number());
             }
         }
-        StringBuilder lines = new StringBuilder();
-        slotsBySuccessor.forEach((successor, slots) -> lines.append(lines.length() == 0 ? "" : "\n")
-                .append(successor)
-                .append(' ')
-                .append(SlotSet.of(slots)));
+        StringJoiner lines = new StringJoiner("\n");
+        slotsBySuccessor.forEach((node, slots) -> lines.add(node + " " + SlotSet.of(slots)));
         coordinator.send(
                 coordinator
                         .fromThisIncarnation(Verb.HAND_OVER)

@@ -14,7 +14,6 @@ import io.ringkv.protocol.view.Assignment;
 import io.ringkv.protocol.view.Disk;
 import io.ringkv.protocol.view.View;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -64,10 +63,9 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
 
     @Override
     public List<PrimaryRole> candidates() {
-        List<PrimaryRole> candidates = new ArrayList<>();
         if (throttle.paused() || !hasPendingReplicaSet()) {
             batchSize = FIRST_BATCH_SLOTS;
-            return candidates;
+            return List.of();
         }
         List<PrimaryRole> group =
                 primaryRoles.all().stream().filter(role -> role.group() != null).toList();
@@ -75,15 +73,10 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
         if (promotesGroup) {
             return group;
         }
-        int batchMax = Math.min(batchSize, throttle.batchSize(BATCH_SLOTS));
-        for (PrimaryRole role : primaryRoles.all()) {
-            if (candidates.size() >= batchMax) {
-                break;
-            }
-            if (role.group() == null && isCandidate(role)) {
-                candidates.add(role);
-            }
-        }
+        List<PrimaryRole> candidates = primaryRoles.all().stream()
+                .filter(role -> role.group() == null && isCandidate(role))
+                .limit(Math.min(batchSize, throttle.batchSize(BATCH_SLOTS)))
+                .toList();
         // The next batch grows even if these slots turn out to be busy, so that other slots are not
         // starved.
         batchSize =
