@@ -2,14 +2,15 @@ package io.ringkv.node.core.service.scan;
 
 import io.ringkv.model.record.Row;
 import io.ringkv.node.core.cluster.peer.ClusterClock;
+import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.execution.buffer.WholeStrings;
+import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.write.WritePath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.rows.ScanCursor;
-import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.SlotCounts;
 import io.ringkv.node.port.KeyCursor;
 import io.ringkv.node.port.RowCursor;
@@ -45,21 +46,14 @@ final class LocalKeyReader {
 
     private final RoleTable roles;
     private final Rows rows;
-    private final KeyLists lists;
     private final WholeStrings strings;
     private final WritePath writes;
     private final ClusterClock clock;
 
-    LocalKeyReader(
-            RoleTable roles,
-            KeyLists lists,
-            WholeStrings strings,
-            WritePath writes,
-            ClusterClock clock) {
-        this.roles = roles;
-        this.lists = lists;
-        this.rows = strings.rows();
-        this.strings = strings;
+    LocalKeyReader(NodeConfig config, LocalSlots storage, WritePath writes, ClusterClock clock) {
+        this.roles = storage.roles();
+        this.rows = storage.rows();
+        this.strings = new WholeStrings(rows, config.bounds().limits().valueBytesMax());
         this.writes = writes;
         this.clock = clock;
     }
@@ -148,7 +142,7 @@ final class LocalKeyReader {
         int rowsLeft = ROWS_MAX;
         long before = query.patternSteps();
         byte[] begin = query.range().begin(query.backwards());
-        try (KeyCursor listed = lists.open(query.database(), begin, query.backwards())) {
+        try (KeyCursor listed = writes.keyLists.open(query.database(), begin, query.backwards())) {
             for (int steps = 1; listed.next(); steps++) {
                 byte[] key = listed.key();
                 if (!query.range().contains(key)) {

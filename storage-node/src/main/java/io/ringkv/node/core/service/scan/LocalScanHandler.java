@@ -3,6 +3,8 @@ package io.ringkv.node.core.service.scan;
 import io.ringkv.hashing.Slots;
 import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.cluster.peer.DurableView;
+import io.ringkv.node.core.config.NodeConfig;
+import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.RoleTable;
@@ -13,10 +15,12 @@ import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /**
  * Executes the part of a scan, count, delete or sync that concerns this primary's slots, for the node that received the
@@ -28,38 +32,36 @@ final class LocalScanHandler {
     /** @param cursorNumber 0 unless the cursor is numeric */
     private record ValidScan(ScanRequest request, KeyQuery query, long cursorNumber) {}
 
+    final MultiSlotReadBarrier readBarrier;
+    final SyncWaits syncWaits;
+    final CursorNumbers cursorNumbers = new CursorNumbers();
     private final DurableView views;
     private final PrimaryRoles roles;
     private final RoleTable roleTable;
     private final SlotTotals totals;
     private final LocalKeyReader keys;
     private final KeySamples samples;
-    private final MultiSlotReadBarrier readBarrier;
-    private final SyncWaits syncWaits;
-    private final ReplicaWaits replicaWaits = new ReplicaWaits();
+    private final List<ReplicaWait> replicaWaits = new ArrayList<>();
     private final RequestPath requests;
-    private final CursorNumbers cursorNumbers;
 
     LocalScanHandler(
-            DurableView views,
+            NodeConfig config,
+            ClusterLinks cluster,
             PrimaryRoles roles,
             LocalSlots storage,
-            LocalKeyReader keys,
-            KeySamples samples,
-            MultiSlotReadBarrier readBarrier,
-            SyncWaits syncWaits,
             RequestPath requests,
-            CursorNumbers cursorNumbers) {
-        this.totals = storage.totals();
-        this.roleTable = storage.roles();
-        this.cursorNumbers = cursorNumbers;
-        this.syncWaits = syncWaits;
-        this.views = views;
+            RandomGenerator random) {
+        this.views = cluster.views();
         this.roles = roles;
-        this.keys = keys;
-        this.samples = samples;
-        this.readBarrier = readBarrier;
+        this.roleTable = storage.roles();
+        this.totals = storage.totals();
         this.requests = requests;
+        keys = new LocalKeyReader(config, storage, requests.writes, cluster.clock());
+        samples = new KeySamples(storage, requests.writes.keyLists, cluster.clock(), random);
+        readBarrier =
+                new MultiSlotReadBarrier(config.id(), views, roles, roleTable, requests.reads);
+        syncWaits = new SyncWaits(
+                storage.durableEffects(), cluster.peers(), config.bounds().hasStoreInMemory());
     }
 
     /**
@@ -78,7 +80,9 @@ final class LocalScanHandler {
     void endTurn(long now) {
         readBarrier.endTurn(now);
         syncWaits.endTurn(now);
-        replicaWaits.endTurn(now);
+        if (!replicaWaits.isEmpty()) {
+            replicaWaits.removeIf(wait -> wait.tryReply(now));
+        }
     }
 
     /** Both nodes must have the same view. Otherwise a slot might be covered by no node, or by two. */
@@ -142,7 +146,7 @@ final class LocalScanHandler {
         if (confirmation.isError()) {
             onReply.accept(confirmation);
         } else if (request.mode() == ScanRequest.Mode.NO_SYNC) {
-            replicaWaits.add(roles.all(), request.replicas(), deadline, onReply);
+            replicaWaits.add(new ReplicaWait(roles.all(), request.replicas(), deadline, onReply));
         } else {
             syncWaits.add(roles.all(), request.replicas(), deadline, onReply);
         }

@@ -44,7 +44,7 @@ public final class MultiSlotReadBarrier {
         }
     }
 
-    private static final Reply VIEW_CHANGED =
+    static final Reply VIEW_CHANGED =
             Reply.error(ErrorCode.STALE_EPOCH, "slots are changing their primaries; try again");
 
     private final String self;

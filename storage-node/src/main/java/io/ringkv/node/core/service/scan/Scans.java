@@ -7,7 +7,6 @@ import io.ringkv.model.memory.Reservation;
 import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.config.NodeConfig;
 import io.ringkv.node.core.config.NodePorts;
-import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
@@ -15,7 +14,6 @@ import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.request.pending.OperationReplies;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.turn.Service;
-import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.protocol.Verb;
@@ -44,12 +42,9 @@ public final class Scans implements Service {
     private final Reservation memory;
     private final Network network;
     private final RandomGenerator random;
-    private final MultiSlotReadBarrier readBarrier;
-    private final SyncWaits syncWaits;
 
     private final LocalScanHandler local;
     private final Primaries primaries;
-    private final CursorNumbers cursorNumbers = new CursorNumbers();
     private final List<PendingScan> pending = new ArrayList<>();
 
     /** A count that has not asked any primary yet, so that equal ones can share its result. */
@@ -66,26 +61,7 @@ public final class Scans implements Service {
         this.random = ports.random();
         this.network = ports.network();
         this.memory = ports.memory().reservation(Purpose.SCANS);
-        readBarrier = new MultiSlotReadBarrier(
-                config.id(), cluster.views(), roles, storage.roles(), requests.reads);
-        WholeStrings strings =
-                new WholeStrings(storage.rows(), config.bounds().limits().valueBytesMax());
-        KeyLists lists = requests.writes.keyLists;
-        LocalKeyReader keys = new LocalKeyReader(
-                storage.roles(), lists, strings, requests.writes, cluster.clock());
-        KeySamples samples = new KeySamples(storage, lists, cluster.clock(), this.random);
-        syncWaits = new SyncWaits(
-                storage.durableEffects(), cluster.peers(), config.bounds().hasStoreInMemory());
-        local = new LocalScanHandler(
-                cluster.views(),
-                roles,
-                storage,
-                keys,
-                samples,
-                readBarrier,
-                syncWaits,
-                requests,
-                cursorNumbers);
+        local = new LocalScanHandler(config, cluster, roles, storage, requests, random);
         primaries = new Primaries(
                 config,
                 cluster.views(),
@@ -94,7 +70,7 @@ public final class Scans implements Service {
     }
 
     public MultiSlotReadBarrier readBarrier() {
-        return readBarrier;
+        return local.readBarrier;
     }
 
     /** @param onFlushed runs once a client's {@code DELETE_ALL} has emptied a database */
@@ -189,7 +165,12 @@ public final class Scans implements Service {
                                 primaries, request, now + timeout, SyncWaits.REPLICAS_FIELD);
             default ->
                 new ScatterGatherScan(
-                        primaries, cursorNumbers, request, now, now + timeout, config.bounds());
+                        primaries,
+                        local.cursorNumbers,
+                        request,
+                        now,
+                        now + timeout,
+                        config.bounds());
         };
     }
 
@@ -216,7 +197,7 @@ public final class Scans implements Service {
     @Override
     public void beginTurnEnd(long now) {
         newestCount = null;
-        syncWaits.beginTurnEnd();
+        local.syncWaits.beginTurnEnd();
         memory.resize(heldBytes());
         int started = 0;
         for (int i = 0; i < pending.size() && started < ROUNDS_PER_TURN_MAX; i++) {
@@ -261,7 +242,7 @@ public final class Scans implements Service {
     /** Whether a round can start immediately. */
     @Override
     public boolean hasPendingWork() {
-        return syncWaits.hasPendingWork()
+        return local.syncWaits.hasPendingWork()
                 || !pending.isEmpty()
                         && IntStream.range(0, pending.size()).anyMatch(this::mayStartRound);
     }
