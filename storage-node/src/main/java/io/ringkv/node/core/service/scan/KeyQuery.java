@@ -78,9 +78,7 @@ record KeyQuery(
     /** Returns the key after which the scan resumes; null at the start of a scan, and for a numeric cursor. */
     static byte @Nullable [] cursorOf(ScanRequest request) {
         String cursor = request.page().cursor();
-        return cursor == null
-                        || cursor.isEmpty()
-                        || cursor.charAt(0) == KeyText.NUMERIC_CURSOR_PREFIX
+        return cursor == null || cursor.isEmpty() || CursorNumbers.hasNumericCursor(request)
                 ? null
                 : KeyText.parse(cursor);
     }

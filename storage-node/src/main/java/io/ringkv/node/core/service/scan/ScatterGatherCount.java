@@ -97,10 +97,4 @@ final class ScatterGatherCount extends ScatterGatherRequest {
                         ErrorCode.UNAVAILABLE,
                         "timed out among keys that are being deleted; try again later");
     }
-
-    @Override
-    @Nullable
-    Reply resultOnTimeout() {
-        return null;
-    }
 }

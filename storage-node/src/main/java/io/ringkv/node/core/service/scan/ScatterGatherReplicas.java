@@ -22,11 +22,6 @@ final class ScatterGatherReplicas extends ScatterGatherRequest {
         super(primaries, request, deadline);
     }
 
-    @Override
-    List<String> targets() {
-        return primaries.all();
-    }
-
     /** The counts must be back before the deadline, so each round takes only half of the remaining time. */
     @Override
     ScanRequest subRequest(ScanRequest part, int nodes) {

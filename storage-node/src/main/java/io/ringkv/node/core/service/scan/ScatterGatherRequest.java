@@ -46,7 +46,9 @@ abstract class ScatterGatherRequest {
     }
 
     /** Returns the nodes to query in the next round. */
-    abstract List<String> targets();
+    List<String> targets() {
+        return primaries.all();
+    }
 
     /** Completes the request that the next round sends to each node. */
     ScanRequest subRequest(ScanRequest part, int nodes) {
@@ -65,7 +67,10 @@ abstract class ScatterGatherRequest {
      * Returns the reply to send at the deadline, such as a partial page; null to send the last error or a generic
      * timeout.
      */
-    abstract @Nullable Reply resultOnTimeout();
+    @Nullable
+    Reply resultOnTimeout() {
+        return null;
+    }
 
     /** Whether {@link #resultOnTimeout} is due before the deadline. */
     boolean endsEarly(long now) {

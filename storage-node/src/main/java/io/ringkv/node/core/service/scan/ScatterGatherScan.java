@@ -110,14 +110,12 @@ final class ScatterGatherScan extends ScatterGatherRequest {
 
     @Override
     ScanRequest subRequest(ScanRequest forwarded, int nodes) {
-        ScanRequest part = forwarded;
         if (unresolvedCursor != 0) {
-            byte[] lastScannedKey = resumeKey;
-            return lastScannedKey == null
-                    ? part
-                    : part.withCursor(CursorNumbers.after(unresolvedCursor, lastScannedKey));
+            return resumeKey == null
+                    ? forwarded
+                    : forwarded.withCursor(CursorNumbers.after(unresolvedCursor, resumeKey));
         }
-        part = part.withCursor(resumeKey == null ? "" : KeyText.of(resumeKey));
+        ScanRequest part = forwarded.withCursor(resumeKey == null ? "" : KeyText.of(resumeKey));
         if (query.deletes()) {
             mayHaveDeleted = true;
             return part;

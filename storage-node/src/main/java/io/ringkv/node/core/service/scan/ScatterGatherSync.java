@@ -4,8 +4,6 @@ import io.ringkv.model.request.ScanRequest;
 import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.Reply;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 
 /** {@code WAIT_SYNC}. A client's writes may be in any slot, so the result is the lowest that any primary reports. */
@@ -20,11 +18,6 @@ final class ScatterGatherSync extends ScatterGatherRequest {
     }
 
     @Override
-    List<String> targets() {
-        return primaries.all();
-    }
-
-    @Override
     Reply merge(List<Reply> parts) {
         return SyncWaits.reply(lowest(parts, SyncWaits.LOCAL_FIELD), lowest(parts, countedField));
     }
@@ -34,7 +27,6 @@ final class ScatterGatherSync extends ScatterGatherRequest {
     }
 
     @Override
-    @Nullable
     Reply resultOnTimeout() {
         return SyncWaits.reply(0, 0);
     }
