@@ -38,10 +38,9 @@ final class BackupSnapshotProtocol {
      * @param atMs the time against which expiry is checked
      * @param target see {@link Backups#begin}
      */
-    BackupSnapshotProtocol(
-            Primaries primaries, View view, String id, long atMs, String target, long now) {
+    BackupSnapshotProtocol(Primaries primaries, String id, long atMs, String target, long now) {
         this.target = target;
-        this.view = view;
+        this.view = primaries.view();
         this.id = id;
         this.atMs = atMs;
         this.nodes = primaries.all();

@@ -49,7 +49,6 @@ public final class Backups implements Service {
     private record Retry(long dueAt, Wanted wanted) {}
 
     private final Network network;
-    private final DurableView views;
     private final ClusterClock clock;
     private final RandomGenerator random;
     private final Supplier<Catalog> catalog;
@@ -72,7 +71,7 @@ public final class Backups implements Service {
             Supplier<Catalog> catalog,
             SnapshotListener listener) {
         this.clock = cluster.clock();
-        this.views = cluster.views();
+        DurableView views = cluster.views();
         this.network = network;
         this.random = random;
         this.catalog = catalog;
@@ -124,8 +123,7 @@ public final class Backups implements Service {
     private void attempt(long now, Wanted wanted) {
         String id = Long.toHexString(random.nextLong());
         pending.add(new PendingBackup(
-                new BackupSnapshotProtocol(
-                        primaries, views.view(), id, clock.millis(now), wanted.target, now),
+                new BackupSnapshotProtocol(primaries, id, clock.millis(now), wanted.target, now),
                 wanted));
     }
 

@@ -7,6 +7,7 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.execution.serving.WritePauses;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
@@ -124,8 +125,7 @@ final class SnapshotParticipant {
         }
         return request.longOption(Option.EPOCH, -1) == views.epoch()
                 ? readBarrier.refusal()
-                : Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
-                        .with("epoch", views.epoch());
+                : Primaries.VIEW_CHANGED.with("epoch", views.epoch());
     }
 
     private void pauseWrites(long now, String id) {

@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.ringkv.model.memory.Reservation;
 import io.ringkv.model.request.CopyStep;
-import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.execution.serving.WritePauses;
 import io.ringkv.node.core.service.follow.Positions;
 import io.ringkv.node.core.service.rounds.CommonSnapshot;
@@ -91,7 +90,6 @@ final class CopyRelay {
     private final String id;
     private final RdbTarget target;
     private final Primaries primaries;
-    private final DurableView views;
     private final CopiedDefinitions definitions;
     private final Reservation memory;
     private final Positions positions = new Positions();
@@ -126,13 +124,11 @@ final class CopyRelay {
             String id,
             RdbTarget target,
             Primaries primaries,
-            DurableView views,
             CopiedDefinitions definitions,
             Reservation memory) {
         this.id = id;
         this.target = target;
         this.primaries = primaries;
-        this.views = views;
         this.definitions = definitions;
         this.memory = memory;
         this.startedAt = startedAt;
@@ -263,9 +259,10 @@ final class CopyRelay {
         if (!primaries.all().isEmpty()) {
             epoch = primaries.epoch();
             upstreams.clear();
-            Primaries.slotsByPrimary(views.view(), SlotSet.ALL)
+            Primaries.slotsByPrimary(primaries.view(), SlotSet.ALL)
                     .forEach((node, slots) -> upstreams.add(new Upstream(node, slots, asOf, now)));
-            areRoundsJoint = upstreams.size() > 1 && views.view().format() >= Formats.SAFE_DEFAULTS;
+            areRoundsJoint =
+                    upstreams.size() > 1 && primaries.view().format() >= Formats.SAFE_DEFAULTS;
         }
     }
 

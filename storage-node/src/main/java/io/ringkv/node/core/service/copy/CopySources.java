@@ -14,6 +14,7 @@ import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
 import io.ringkv.node.core.service.backup.SnapshotListener;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
@@ -40,8 +41,6 @@ public final class CopySources implements SnapshotListener {
     private static final long WAIT_NANOS_MAX = 2_000_000_000L;
     private static final long IDLE_TIMEOUT_NANOS = 30_000_000_000L;
 
-    private static final Reply VIEW_CHANGED =
-            Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
     private static final Reply CANNOT_OPEN = Reply.error(
             ErrorCode.OVERLOADED,
             "the cluster has " + OPEN_MAX + " live copies already; stop one with REPLICAOF NO ONE");
@@ -205,7 +204,7 @@ public final class CopySources implements SnapshotListener {
 
     /** Both nodes must have the same view. Otherwise a slot might be read by no primary. */
     private @Nullable Reply refusal(long epoch) {
-        return epoch == views.epoch() ? readBarrier.refusal() : VIEW_CHANGED;
+        return epoch == views.epoch() ? readBarrier.refusal() : Primaries.VIEW_CHANGED;
     }
 
     /** The commands wait until the frozen rows are committed (rule F1), and majorities have confirmed the terms. */

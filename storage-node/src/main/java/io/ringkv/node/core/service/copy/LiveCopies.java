@@ -37,7 +37,6 @@ public final class LiveCopies implements Service {
     private record Open(long connection, CopyRelay relay) {}
 
     private final NodePorts ports;
-    private final DurableView views;
     private final Backups backups;
     private final CopySources sources;
     private final Supplier<Catalog> catalog;
@@ -55,7 +54,6 @@ public final class LiveCopies implements Service {
             CopySources sources,
             Supplier<Catalog> catalog) {
         this.ports = ports;
-        this.views = views;
         this.backups = backups;
         this.sources = sources;
         this.catalog = catalog;
@@ -111,7 +109,6 @@ public final class LiveCopies implements Service {
                         id,
                         target,
                         primaries,
-                        views,
                         new CopiedDefinitions(target, Catalog.ofBackup(reply).libraries(), catalog),
                         ports.memory().reservation(Purpose.CHANGE_FEEDS));
                 positions.forEach(relay::advance);

@@ -12,6 +12,7 @@ import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.service.scan.MultiSlotReadBarrier;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.protocol.ErrorCode;
@@ -83,9 +84,7 @@ final class PrimaryFeeds implements AppendListener {
     void request(long now, Request request, Consumer<Reply> onReply) {
         endIfViewChanged();
         if (request.longOption(Option.EPOCH, -1) != epoch) {
-            onReply.accept(
-                    Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
-                            .with("epoch", epoch));
+            onReply.accept(Primaries.VIEW_CHANGED.with("epoch", epoch));
             return;
         }
         if (request.arguments().size() < 2) {

@@ -6,6 +6,7 @@ import io.ringkv.protocol.Request;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * Has primaries take a snapshot at one point in time. None freezes its rows before all have paused their writes (rule B3), and
@@ -22,14 +23,9 @@ public final class CommonSnapshot {
         ABORT
     }
 
-    /** Makes the request of a step for a node. */
-    public interface Requests {
-        Request of(Step step, String node);
-    }
-
     private final Primaries primaries;
     private final List<String> nodes;
-    private final Requests requests;
+    private final BiFunction<Step, String, Request> requests;
     private final long startedAt;
     private final long deadline;
     private Step step = Step.PREPARE;
@@ -39,12 +35,13 @@ public final class CommonSnapshot {
     private long pausedAt;
     private long pausedNanos;
 
+    /** @param requests makes the request of a step for a node */
     public CommonSnapshot(
             long now,
             long timeoutNanos,
             Primaries primaries,
             List<String> nodes,
-            Requests requests) {
+            BiFunction<Step, String, Request> requests) {
         this.primaries = primaries;
         this.nodes = nodes;
         this.requests = requests;
@@ -111,6 +108,6 @@ public final class CommonSnapshot {
 
     private void send(long now, Step next) {
         step = next;
-        round = primaries.ask(now, nodes, node -> requests.of(next, node));
+        round = primaries.ask(now, nodes, node -> requests.apply(next, node));
     }
 }

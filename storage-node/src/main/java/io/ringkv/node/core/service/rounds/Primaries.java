@@ -31,6 +31,10 @@ public final class Primaries {
         void request(long now, Request subRequest, Consumer<Reply> onReply);
     }
 
+    /** Refuses a request from a node with another view. */
+    public static final Reply VIEW_CHANGED =
+            Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
+
     private static final Reply UNREACHABLE = Reply.error(
             ErrorCode.UNAVAILABLE,
             "the primary of some keys cannot be reached; see the nodes with: kv status");
@@ -50,6 +54,10 @@ public final class Primaries {
         this.local = local;
     }
 
+    public View view() {
+        return views.view();
+    }
+
     public long epoch() {
         return views.epoch();
     }
@@ -62,10 +70,7 @@ public final class Primaries {
         }
         if (epoch != view.epoch()) {
             epoch = view.epoch();
-            Set<String> ids = new TreeSet<>();
-            view.assignedSlots()
-                    .forEach(assigned -> ids.add(assigned.assignment().primary()));
-            all = List.copyOf(ids);
+            all = of(SlotSet.ALL);
             ofDatabase0 = of(SlotSet.HASH_SLOTS);
         }
         return all;

@@ -9,6 +9,7 @@ import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.serving.RequestPath;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.replication.recovery.PrimaryRoles;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.ScanCursor;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 import io.ringkv.protocol.ErrorCode;
@@ -90,9 +91,7 @@ final class LocalScanHandler {
         ScanRequest request = scan.request;
         long epoch = request.header().epoch();
         if (epoch != views.epoch()) {
-            onReply.accept(
-                    Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again")
-                            .with("epoch", views.epoch()));
+            onReply.accept(Primaries.VIEW_CHANGED.with("epoch", views.epoch()));
             return;
         }
         Reply refusal = request.verb() == Verb.DELETE_ALL && requests.pauses.holdsAllWrites()

@@ -3,6 +3,7 @@ package io.ringkv.node.core.service.search;
 import io.ringkv.node.core.service.index.Analysis;
 import io.ringkv.node.core.service.index.Outcome;
 import io.ringkv.node.core.service.index.TurnBudget;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.search.command.Plan;
 import io.ringkv.search.document.Document;
 import io.ringkv.search.document.Source;
@@ -93,7 +94,7 @@ final class HitsPart extends SearchPart {
             return false;
         }
         switch (progress) {
-            case TERM_ENDED -> end(VIEW_CHANGED);
+            case TERM_ENDED -> end(Primaries.VIEW_CHANGED);
             case DONE -> finish(now, current);
             case UNFINISHED, WAITING -> {}
         }

@@ -4,8 +4,8 @@ import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.core.replication.primary.LogEnd;
 import io.ringkv.node.core.service.index.LocalIndex;
 import io.ringkv.node.core.service.index.Outcome;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.search.document.KeyVersion;
 import io.ringkv.search.index.Snapshot;
@@ -28,8 +28,6 @@ import java.util.function.ObjLongConsumer;
  * valid, so a long search survives later views.
  */
 abstract class SearchPart {
-    static final Reply VIEW_CHANGED =
-            Reply.error(ErrorCode.STALE_EPOCH, "the cluster view is changing; try again");
 
     static final Reply CANCELLED = SearchContext.error("ERR the search was cancelled");
 
@@ -102,7 +100,7 @@ abstract class SearchPart {
             return step(now);
         }
         Reply refusal = epoch != context.views().epoch() || index.isDropped()
-                ? VIEW_CHANGED
+                ? Primaries.VIEW_CHANGED
                 : context.barrier().refusal();
         if (refusal != null) {
             end(refusal);
@@ -173,7 +171,7 @@ abstract class SearchPart {
         if (result != null && unconfirmed == 0 && writes.stream().allMatch(LogEnd::isCommitted)) {
             end(Reply.ok().withBlock(result));
         } else if (writes.stream().anyMatch(write -> write.role().hasEnded())) {
-            end(VIEW_CHANGED);
+            end(Primaries.VIEW_CHANGED);
         } else if (now >= deadline) {
             end(SearchContext.error(ClientCommand.TIMEOUT
                     + (index.isBuilding()

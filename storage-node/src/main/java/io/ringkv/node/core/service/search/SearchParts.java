@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.search;
 
 import io.ringkv.node.core.cluster.peer.WireFields;
 import io.ringkv.node.core.service.index.LocalIndex;
+import io.ringkv.node.core.service.rounds.Primaries;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.wire.RespException;
@@ -57,7 +58,7 @@ final class SearchParts {
                     ErrorCode.UNAVAILABLE,
                     context.config().node() + " does not know this index; see: kv status"));
         } else if (header.epoch() != context.views().epoch()) {
-            respond.accept(SearchPart.VIEW_CHANGED);
+            respond.accept(Primaries.VIEW_CHANGED);
         } else if (pending.size() >= PENDING_MAX) {
             respond.accept(Searches.TOO_MANY);
         } else {
