@@ -138,7 +138,7 @@ final class CopyRelay {
     }
 
     void advance(byte[] encodedPositions) {
-        SlotSet unused = positions.update(encodedPositions);
+        positions.update(encodedPositions);
     }
 
     long usedAt() {

@@ -125,7 +125,7 @@ final class CopySource {
     /** Continues after a view change or a lost reply, from the positions that the copy has in the slots of these roles. */
     void resume(List<PrimaryRole> roles, byte[] encodedPositions) {
         Positions reached = new Positions();
-        SlotSet unused = reached.update(encodedPositions);
+        reached.update(encodedPositions);
         for (PrimaryRole role : roles) {
             int slot = role.slotNumber();
             tracker.checkTerm(role);

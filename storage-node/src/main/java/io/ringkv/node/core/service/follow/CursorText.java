@@ -2,7 +2,6 @@ package io.ringkv.node.core.service.follow;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.protocol.record.Bytes;
-import io.ringkv.protocol.view.SlotSet;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -72,7 +71,7 @@ final class CursorText {
         }
         Positions positions = new Positions();
         if (Bytes.getInt(packed, 0) == checksum(cluster, scope, plain)) {
-            SlotSet unused = positions.update(plain);
+            positions.update(plain);
         }
         return positions;
     }

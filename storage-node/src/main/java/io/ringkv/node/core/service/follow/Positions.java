@@ -5,8 +5,6 @@ import io.ringkv.node.core.storage.slot.SlotReport;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 
-import java.util.BitSet;
-
 /**
  * For each slot, the version up to which a subscriber has received all changes. A slot without a version is one from
  * which it has received nothing.
@@ -59,13 +57,8 @@ public final class Positions {
         return new Version(report.syncedTerm(), report.position());
     }
 
-    /** Sets the positions in the block, and returns their slots. */
-    public SlotSet update(byte[] block) {
-        BitSet slots = new BitSet(SlotSet.SLOTS);
-        SlotVersions.decode(block, (slot, version) -> {
-            set(slot, version);
-            slots.set(slot);
-        });
-        return SlotSet.of(slots);
+    /** Sets the positions in the block. */
+    public void update(byte[] block) {
+        SlotVersions.decode(block, this::set);
     }
 }

@@ -93,10 +93,11 @@ final class PrimaryFeeds implements AppendListener {
         }
         usedAt = now;
         String id = request.argument(1);
+        Scope scope = Scope.of(request, 2);
         switch (request.argument(0)) {
-            case START -> start(now, id, request, onReply);
+            case START -> start(now, id, scope, onReply);
             case FROM -> {
-                PrimaryFeed feed = begin(now, id, request);
+                PrimaryFeed feed = begin(now, id, scope);
                 feed.startAt(request.requiredValue());
                 feed.poll(now, onReply);
             }
@@ -117,15 +118,15 @@ final class PrimaryFeeds implements AppendListener {
      * Every write after the reply must reach the subscriber. So the reply has the current positions, and waits until
      * they are committed and majorities have confirmed the terms.
      */
-    private void start(long now, String id, Request request, Consumer<Reply> onReply) {
+    private void start(long now, String id, Scope scope, Consumer<Reply> onReply) {
         Reply refusal = readBarrier.refusal();
         if (refusal != null) {
             onReply.accept(refusal);
             return;
         }
-        PrimaryFeed unused = begin(now, id, request);
+        PrimaryFeed unused = begin(now, id, scope);
         SlotVersions positions = new SlotVersions();
-        scopeOf(request).slots().forEach(slot -> {
+        scope.slots().forEach(slot -> {
             PrimaryRole role = table.of(slot);
             if (role != null) {
                 positions.add(slot, role.newest());
@@ -135,12 +136,7 @@ final class PrimaryFeeds implements AppendListener {
         readBarrier.add(now, now + CONFIRM_TIMEOUT_NANOS, started, onReply);
     }
 
-    private static Scope scopeOf(Request request) {
-        byte[] prefix = request.arguments().size() > 2 ? request.arguments().get(2) : new byte[0];
-        return new Scope(request.database(), prefix);
-    }
-
-    private PrimaryFeed begin(long now, String id, Request request) {
+    private PrimaryFeed begin(long now, String id, Scope scope) {
         end(id);
         if (open.size() >= OPEN_MAX) {
             end(open.keySet().iterator().next());
@@ -151,8 +147,8 @@ final class PrimaryFeeds implements AppendListener {
             written = recentKeys;
             requests.writes.log.addListener(this);
         }
-        PrimaryFeed feed = new PrimaryFeed(
-                config.rules(), table, strings, recentKeys, scopeOf(request), memory, now);
+        PrimaryFeed feed =
+                new PrimaryFeed(config.rules(), table, strings, recentKeys, scope, memory, now);
         open.put(id, feed);
         return feed;
     }

@@ -37,32 +37,31 @@ public final class Subscriptions implements Service {
 
     private static final long UNREAD_TIMEOUT_NANOS = 60_000_000_000L;
 
-    private static final class Subscription {
+    private final class Subscription {
         final long connection;
         final long sequence;
-        final Scope scope;
-        final String id;
+        final ChangeFeed feed;
         final long since;
         long readAt;
 
-        @Nullable
-        FeedStarter starter;
-
-        @Nullable
-        ChangeFeed feed;
-
-        Subscription(long connection, long sequence, Scope scope, String id, long now) {
+        Subscription(long now, long connection, long sequence, Request request) {
             this.connection = connection;
             this.sequence = sequence;
-            this.scope = scope;
-            this.id = id;
             this.since = now;
             this.readAt = now;
+            String id = Long.toHexString(random.nextLong());
+            feed = new ChangeFeed(primaries, Scope.of(request, 0), id, request.value(), this::push);
+        }
+
+        private void push(Push push) {
+            // The last reply may arrive after the client has disconnected.
+            if (byConnection.get(connection) == this) {
+                network.push(connection, push);
+            }
         }
     }
 
     private final Network network;
-    private final DurableView views;
     private final RandomGenerator random;
     private final PrimaryFeeds primaryFeeds;
     private final Primaries primaries;
@@ -75,7 +74,7 @@ public final class Subscriptions implements Service {
             PrimaryRoles roles,
             LocalSlots storage,
             RequestPath requests) {
-        this.views = cluster.views();
+        DurableView views = cluster.views();
         this.network = ports.network();
         this.random = ports.random();
         primaryFeeds = new PrimaryFeeds(config, ports.memory(), views, roles, storage, requests);
@@ -126,41 +125,22 @@ public final class Subscriptions implements Service {
     }
 
     private void begin(long now, long connection, long sequence, Request request) {
-        byte[] prefix = request.arguments().isEmpty()
-                ? new byte[0]
-                : request.arguments().get(0);
-        Scope scope = new Scope(request.database(), prefix);
-        String id = Long.toHexString(random.nextLong());
-        Subscription subscriber = new Subscription(connection, sequence, scope, id, now);
-        byte[] cursor = request.value();
-        if (cursor == null) {
-            subscriber.starter = new FeedStarter(primaries, scope, id);
-        } else {
-            subscriber.feed =
-                    feed(subscriber, CursorText.decode(views.view().clusterId(), scope, cursor));
+        Subscription subscriber = new Subscription(now, connection, sequence, request);
+        if (subscriber.feed.hasStarted()) {
             network.sendReply(connection, sequence, Reply.ok());
         }
         byConnection.put(connection, subscriber);
-    }
-
-    private ChangeFeed feed(Subscription subscriber, Positions positions) {
-        return new ChangeFeed(primaries, subscriber.scope, subscriber.id, positions, push -> {
-            // The last reply may arrive after the client has disconnected.
-            if (byConnection.get(subscriber.connection) == subscriber) {
-                network.push(subscriber.connection, push);
-            }
-        });
     }
 
     @Override
     public void tick(long now) {
         primaryFeeds.tick(now);
         for (Subscription subscriber : List.copyOf(byConnection.values())) {
-            if (subscriber.feed == null && now - subscriber.since > START_TIMEOUT_NANOS) {
+            if (!subscriber.feed.hasStarted() && now - subscriber.since > START_TIMEOUT_NANOS) {
                 refuse(subscriber);
             } else if (now - subscriber.readAt > UNREAD_TIMEOUT_NANOS) {
                 end(subscriber, "this client has read nothing for a minute");
-            } else if (subscriber.feed != null && subscriber.feed.isCutOff(now)) {
+            } else if (subscriber.feed.isCutOff(now)) {
                 end(subscriber, "this node cannot reach the primary of some keys");
             }
         }
@@ -169,7 +149,7 @@ public final class Subscriptions implements Service {
     /** Notifies every subscriber that this node is shutting down. */
     public void shutDown() {
         for (Subscription subscriber : List.copyOf(byConnection.values())) {
-            if (subscriber.feed == null) {
+            if (!subscriber.feed.hasStarted()) {
                 refuse(subscriber);
             } else {
                 end(subscriber, "this node is shutting down");
@@ -187,7 +167,7 @@ public final class Subscriptions implements Service {
 
     private void refuse(Subscription subscriber) {
         byConnection.remove(subscriber.connection);
-        String reason = subscriber.starter == null ? "" : subscriber.starter.failureReason();
+        String reason = subscriber.feed.failureReason();
         network.sendReply(
                 subscriber.connection,
                 subscriber.sequence,
@@ -211,28 +191,23 @@ public final class Subscriptions implements Service {
     public void endTurn(long now) {
         primaryFeeds.endTurn(now);
         for (Subscription subscriber : List.copyOf(byConnection.values())) {
-            if (subscriber.feed != null) {
-                subscriber.feed.endTurn(now, views.view().clusterId());
-            } else if (subscriber.starter != null
-                    && subscriber.starter.hasStartedIn(views.epoch())) {
-                ChangeFeed feed = feed(subscriber, subscriber.starter.positions());
-                feed.markStartedIn(views.view());
-                subscriber.feed = feed;
-                subscriber.starter = null;
+            if (subscriber.feed.tryCompleteStart()) {
                 network.sendReply(subscriber.connection, subscriber.sequence, Reply.ok());
-                feed.endTurn(now, views.view().clusterId());
+            }
+            if (subscriber.feed.hasStarted()) {
+                subscriber.feed.endTurn(now);
             }
         }
     }
 
     private void poll(long now, Subscription subscriber) {
-        if (subscriber.starter != null) {
-            subscriber.starter.sendStart(now);
+        if (!subscriber.feed.hasStarted()) {
+            subscriber.feed.sendStart(now);
         }
         boolean isReading = network.unsentBytes(subscriber.connection) < UNREAD_BYTES_MAX;
         subscriber.readAt = isReading ? now : subscriber.readAt;
-        if (isReading && subscriber.feed != null) {
-            subscriber.feed.poll(now, views.view());
+        if (isReading && subscriber.feed.hasStarted()) {
+            subscriber.feed.poll(now);
         }
     }
 
