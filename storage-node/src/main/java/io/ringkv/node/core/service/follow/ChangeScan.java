@@ -18,23 +18,22 @@ final class ChangeScan {
     /** Counts every scanned row in full, including rows that the subscriber already has. */
     private static final int SCANNED_BYTES_MAX = 256 << 10;
 
-    private final Rows rows;
     private final WholeStrings strings;
     private final PrimaryRole role;
     private final Scope scope;
     private final Version through;
+
+    /** {@link Version#NONE} after a gap. */
     private Version from;
-    private boolean isGap;
+
     private byte @Nullable [] after;
 
     /** @param position the subscriber's position in the slot */
     ChangeScan(WholeStrings strings, PrimaryRole role, Scope scope, Version position) {
-        this.rows = strings.rows();
         this.strings = strings;
         this.role = role;
         this.scope = scope;
-        this.isGap = Positions.isGap(role, position);
-        this.from = isGap ? Version.NONE : position;
+        this.from = Positions.isGap(role, position) ? Version.NONE : position;
         this.through = role.newest();
     }
 
@@ -52,18 +51,14 @@ final class ChangeScan {
      * @param rowsMax the maximum number of rows to examine
      */
     SlotChangeBatch read(int rowsMax) {
-        if (!isGap && from.compareTo(role.slot().watermarks().purged()) < 0) {
+        if (!from.isNone() && from.compareTo(role.slot().watermarks().purged()) < 0) {
             // Tombstones that were not read yet have been purged meanwhile, so start over.
-            isGap = true;
             from = Version.NONE;
             after = null;
         }
-        SlotChangeBatch changes = new SlotChangeBatch(role);
-        if (isGap && after == null) {
-            changes.markAfterGap();
-        }
+        SlotChangeBatch changes = new SlotChangeBatch(role, from.isNone() && after == null);
         int slot = role.slot().number();
-        try (RowCursor cursor = new KeyRows(rows, slot, after)) {
+        try (RowCursor cursor = new KeyRows(strings.rows(), slot, after)) {
             long scannedBytes = 0;
             for (int read = 0;
                     read < rowsMax && Math.max(scannedBytes, changes.bytes()) < SCANNED_BYTES_MAX;
@@ -76,12 +71,11 @@ final class ChangeScan {
                 Row row = Row.of(cursor.row());
                 scannedBytes += after.length + row.length();
                 if (isWanted(row) && scope.contains(cursor.key())) {
-                    changes.add(
-                            cursor.key(), Rows.verified(slot, cursor.key(), cursor.row()), strings);
+                    Row verified = Rows.verified(slot, after, cursor.row());
+                    changes.add(verified.listed(after, strings.read(slot, verified)));
                 }
             }
         }
-        changes.markRead();
         return changes;
     }
 
@@ -90,6 +84,6 @@ final class ChangeScan {
         return version.compareTo(from) > 0
                 && version.compareTo(through) <= 0
                 && !row.isBelow(role.slot().watermarks().flushed())
-                && (row.holdsKey() || row.isTombstone() && !isGap);
+                && (row.holdsKey() || row.isTombstone() && !from.isNone());
     }
 }

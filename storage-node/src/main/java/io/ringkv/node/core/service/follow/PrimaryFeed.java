@@ -10,10 +10,10 @@ import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
-import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.protocol.ErrorCode;
 import io.ringkv.protocol.Item;
 import io.ringkv.protocol.Reply;
+import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
 
@@ -62,7 +62,6 @@ final class PrimaryFeed {
 
     private final Rules rules;
     private final RoleTable roles;
-    private final Rows rows;
     private final WholeStrings strings;
     private final WrittenKeys written;
     private final Scope scope;
@@ -99,7 +98,6 @@ final class PrimaryFeed {
         this.memory = account.reservation(Purpose.CHANGE_FEEDS);
         this.rules = rules;
         this.roles = roles;
-        this.rows = strings.rows();
         this.strings = strings;
         this.written = written;
         this.scope = scope;
@@ -243,11 +241,11 @@ final class PrimaryFeed {
             } else if (scan == null) {
                 all.remove();
                 scan = new ChangeScan(strings, role, scope, position);
-                rowBudget -= continueScan(rowBudget);
+                rowBudget -= continueScan(scan, rowBudget);
             }
         }
         if (scan != null && rowBudget > 0 && hasCapacity(bytesMax) && canBeRead(scan.role())) {
-            rowBudget -= continueScan(rowBudget);
+            rowBudget -= continueScan(scan, rowBudget);
         }
         budgetExhausted = rowBudget <= 0;
     }
@@ -289,7 +287,7 @@ final class PrimaryFeed {
      * slot's newest version if the rows do not fit into one reply.
      */
     private Version readNewest(PrimaryRole role, Map<Key, Long> keys) {
-        SlotChangeBatch changes = new SlotChangeBatch(role);
+        SlotChangeBatch changes = new SlotChangeBatch(role, false);
         Version through = role.newest();
         List<Map.Entry<Key, Long>> oldestFirst = new ArrayList<>(keys.entrySet());
         Collections.reverse(oldestFirst);
@@ -297,12 +295,13 @@ final class PrimaryFeed {
             Key key = item.getKey();
             Version version = new Version(role.term(), item.getValue());
             if (scope.contains(key.bytes())) {
-                Row row = rows.peek(key);
+                Row row = strings.rows().peek(key);
                 if (row == null) {
-                    changes.addDelete(key.bytes(), version);
+                    // The tombstone is gone already.
+                    changes.add(new ListedKey(key.bytes(), version, Row.NEVER, null));
                 } else if (!row.isFlushed()) {
                     // A flushed key is reported when its tombstone is written.
-                    changes.add(key.bytes(), row, strings);
+                    changes.add(row.listed(key.bytes(), strings.read(changes.slot(), row)));
                 }
             }
             if (changes.bytes() >= BYTES_MAX) {
@@ -311,17 +310,12 @@ final class PrimaryFeed {
             }
         }
         changes.advanceTo(through);
-        changes.markRead();
         add(changes);
         return through;
     }
 
     /** Continues the slot scan in progress. Returns about how many rows it has examined. */
-    private int continueScan(int rowsMax) {
-        ChangeScan activeScan = scan;
-        if (activeScan == null) {
-            return 0;
-        }
+    private int continueScan(ChangeScan activeScan, int rowsMax) {
         SlotChangeBatch changes = activeScan.read(rowsMax);
         add(changes);
         if (changes.through() == null) {

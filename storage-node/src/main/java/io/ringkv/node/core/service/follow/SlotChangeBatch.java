@@ -1,11 +1,9 @@
 package io.ringkv.node.core.service.follow;
 
-import io.ringkv.model.record.Row;
-import io.ringkv.node.core.execution.buffer.WholeStrings;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.service.scan.KeyPage;
 import io.ringkv.protocol.Item;
-import io.ringkv.protocol.record.ValueType;
+import io.ringkv.protocol.keys.ListedKey;
 import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
@@ -22,14 +20,20 @@ final class SlotChangeBatch {
     private static final int ITEM_OVERHEAD_BYTES = 100;
 
     private final PrimaryRole role;
+
+    /** Must be committed before these changes are sent. */
+    private final long sequenceAtRead;
+
     private final List<Item> items = new ArrayList<>();
-    private boolean isGap;
+    private final boolean isAfterGap;
     private int bytes = ITEM_OVERHEAD_BYTES;
-    private long sequenceAtRead;
     private @Nullable Version through;
 
-    SlotChangeBatch(PrimaryRole role) {
+    /** @param isAfterGap whether the subscriber may have missed earlier changes, so that all keys of the slot are sent */
+    SlotChangeBatch(PrimaryRole role, boolean isAfterGap) {
         this.role = role;
+        this.sequenceAtRead = role.lastSequence();
+        this.isAfterGap = isAfterGap;
     }
 
     int slot() {
@@ -44,41 +48,14 @@ final class SlotChangeBatch {
         return bytes;
     }
 
-    /** Marks that the subscriber may have missed earlier changes, so all keys of the slot are sent. */
-    void markAfterGap() {
-        isGap = true;
-    }
-
     boolean isAfterGap() {
-        return isGap;
+        return isAfterGap;
     }
 
-    void add(byte[] key, Row row, WholeStrings strings) {
-        ValueType type = row.type();
-        Item item = KeyPage.named(type == null ? "DELETED" : "CHANGED", key)
-                .with("v", row.version().toString());
-        if (row.expiryMs() != Row.NEVER) {
-            item = item.with("until-ms", row.expiryMs());
-        }
-        bytes += ITEM_OVERHEAD_BYTES + key.length;
-        byte[] value = strings.read(slot(), row);
-        if (value != null) {
-            items.add(item.withBlock(value));
-            bytes += value.length;
-        } else {
-            items.add(type == null ? item : item.with("type", type.typeName()));
-        }
-    }
-
-    /** Adds a delete whose tombstone is gone already. */
-    void addDelete(byte[] key, Version version) {
-        items.add(KeyPage.named("DELETED", key).with("v", version.toString()));
-        bytes += ITEM_OVERHEAD_BYTES + key.length;
-    }
-
-    /** Records the slot's current sequence, which must be committed before these changes are sent. */
-    void markRead() {
-        sequenceAtRead = role.lastSequence();
+    /** @param change has no type if it is a delete */
+    void add(ListedKey change) {
+        items.add(KeyPage.described(change.type() == null ? "DELETED" : "CHANGED", change));
+        bytes += ITEM_OVERHEAD_BYTES + change.bytes();
     }
 
     /** @param version the subscriber's position once it has received these changes */

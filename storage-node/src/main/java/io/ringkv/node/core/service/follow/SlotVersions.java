@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.follow;
 
 import io.ringkv.protocol.record.Version;
 import io.ringkv.protocol.view.SlotSet;
+import io.ringkv.redis.tree.Varints;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -38,18 +39,18 @@ final class SlotVersions {
     }
 
     byte[] encode() {
-        ByteBuffer to = ByteBuffer.allocate((1 + COLUMNS * count) * (Long.SIZE / VARINT_BITS + 1));
-        putVarint(to, count);
+        byte[] to = new byte[(1 + COLUMNS * count) * (Long.SIZE / VARINT_BITS + 1)];
+        int at = Varints.put(to, 0, count);
         for (int column = 0; column < COLUMNS; column++) {
             long before = 0;
             for (int i = 0; i < count; i++) {
                 long number = numbers[COLUMNS * i + column];
                 long difference = number - before;
-                putVarint(to, difference << 1 ^ difference >> Long.SIZE - 1);
+                at = Varints.put(to, at, difference << 1 ^ difference >> Long.SIZE - 1);
                 before = number;
             }
         }
-        return Arrays.copyOf(to.array(), to.position());
+        return Arrays.copyOf(to, at);
     }
 
     /** Throws an IllegalArgumentException if the block is malformed. */
@@ -84,15 +85,7 @@ final class SlotVersions {
         }
     }
 
-    private static void putVarint(ByteBuffer to, long number) {
-        long left = number;
-        while ((left & -VARINT_MORE) != 0) {
-            to.put((byte) (left | VARINT_MORE));
-            left >>>= VARINT_BITS;
-        }
-        to.put((byte) left);
-    }
-
+    /** Unlike {@link Varints#get}, it checks its input, which may come from a client. */
     private static long getVarint(ByteBuffer from) {
         long number = 0;
         for (int shift = 0; shift < Long.SIZE; shift += VARINT_BITS) {

@@ -21,23 +21,23 @@ public final class KeyPage {
             return Reply.ok().with("keys", keys.size()).withBlock(ListedKeys.encode(keys));
         }
         List<Item> items = new ArrayList<>(keys.size());
-        keys.forEach(key -> items.add(item(key)));
+        keys.forEach(key ->
+                items.add(key.type() == null ? named("KEY", key.key()) : described("KEY", key)));
         return Reply.ok().withItems(items);
     }
 
-    private static Item item(ListedKey listed) {
-        Item item = named("KEY", listed.key());
-        byte[] value = listed.value();
-        if (listed.type() == null) {
-            return item;
-        }
-        item = item.with("v", listed.version().toString());
+    /** Returns a reply line with this word and the key, its version and expiry, and its value or else its type. */
+    public static Item described(String word, ListedKey listed) {
+        Item item = named(word, listed.key()).with("v", listed.version().toString());
         item = listed.expiryMs() == Row.NEVER ? item : item.with("until-ms", listed.expiryMs());
-        return value == null ? item.with("type", listed.type().typeName()) : item.withBlock(value);
+        if (listed.value() != null) {
+            return item.withBlock(listed.value());
+        }
+        return listed.type() == null ? item : item.with("type", listed.type().typeName());
     }
 
     /** Returns a reply line that consists of this word and the key. */
-    public static Item named(String word, byte[] key) {
+    private static Item named(String word, byte[] key) {
         String name = new String(key, StandardCharsets.UTF_8);
         Item item = Item.of(word, name);
         // A key that is not valid UTF-8 needs a field with its exact bytes.
