@@ -125,7 +125,7 @@ final class IndexWorker {
             } catch (RuntimeException | InternalError failure) {
                 port.runOnLoop(now -> {
                     fail(failure, now);
-                    outcome.failed(now, new IndexUnavailableException());
+                    outcome.onFailure().accept(new IndexUnavailableException(), now);
                 });
                 return null;
             }
@@ -187,7 +187,7 @@ final class IndexWorker {
     void delete(Consumer<Throwable> onProblem) {
         isClosed = true;
         Outcome<Boolean> outcome =
-                Outcome.of((done, now) -> {}, (failure, now) -> onProblem.accept(failure));
+                new Outcome<>((done, now) -> {}, (failure, now) -> onProblem.accept(failure));
         lane.submit(() -> {
             port.runOnLoop(outcome.of(() -> {
                 try {
@@ -232,7 +232,7 @@ final class IndexWorker {
     }
 
     private <T> Outcome<T> unlessClosed(ObjLongConsumer<T> onResult) {
-        return Outcome.of(
+        return new Outcome<>(
                 (result, now) -> {
                     if (!isClosed) {
                         onResult.accept(result, now);

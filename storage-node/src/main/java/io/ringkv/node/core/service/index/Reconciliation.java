@@ -86,7 +86,7 @@ final class Reconciliation {
         byte[] prefix = prefixes.element();
         worker.read(
                 snapshot -> list(snapshot, start, prefix),
-                Outcome.of(
+                new Outcome<>(
                         (listed, now) -> {
                             page = listed;
                             awaitsPage = false;

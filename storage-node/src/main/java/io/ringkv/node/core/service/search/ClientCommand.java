@@ -112,7 +112,7 @@ final class ClientCommand {
 
     /** Runs work on the parts of the last round, outside the event loop if they are large. */
     <T> void compute(long now, Supplier<T> computation, ObjLongConsumer<T> onResult) {
-        work.run(now, partBytes, computation, Outcome.of(onResult, this::failed));
+        work.run(now, partBytes, computation, new Outcome<>(onResult, this::failed));
     }
 
     void releaseMemory() {
@@ -120,7 +120,7 @@ final class ClientCommand {
     }
 
     <T> void computeInBackground(Supplier<T> computation, ObjLongConsumer<T> onResult) {
-        work.runInBackground(computation, Outcome.of(onResult, this::failed));
+        work.runInBackground(computation, new Outcome<>(onResult, this::failed));
     }
 
     private void failed(Throwable failure, long now) {
@@ -137,7 +137,7 @@ final class ClientCommand {
                 now,
                 bytes,
                 () -> ReplyHandlers.encode(call, writer),
-                Outcome.of((reply, at) -> end(reply), this::failed));
+                new Outcome<>((reply, at) -> end(reply), this::failed));
     }
 
     /** A command that deletes keys goes on. */

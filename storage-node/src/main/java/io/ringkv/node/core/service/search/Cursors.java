@@ -166,7 +166,7 @@ final class Cursors {
                 now,
                 bytes,
                 () -> nextRows(read, cursor, count),
-                Outcome.of(
+                new Outcome<>(
                         (reply, at) -> {
                             if (cursor.rows.isEmpty()) {
                                 close(read.cursor, cursor);

@@ -106,7 +106,7 @@ final class HitsPart extends SearchPart {
         HitLoader loader = done.loader;
         Supplier<Optional<byte[]>> encode =
                 () -> loader.finish(sources -> searchAgain(sources, done));
-        Outcome<Optional<byte[]>> outcome = Outcome.of(
+        Outcome<Optional<byte[]>> outcome = new Outcome<>(
                 (encoded, at) -> encoded.ifPresentOrElse(
                         part -> complete(part, loader.writes()), this::retryWithMoreHits),
                 this::failed);

@@ -145,7 +145,7 @@ abstract class SearchPart {
                     T value = reader.apply(snapshot);
                     return (LongConsumer) now -> onResult.accept(value, now);
                 },
-                Outcome.of(LongConsumer::accept, this::failed));
+                new Outcome<>(LongConsumer::accept, this::failed));
     }
 
     private void reindex(List<KeyVersion> keys) {

@@ -63,7 +63,7 @@ final class SearchWork implements Budget {
         if (bytes <= INLINE_BYTES_MAX) {
             outcome.of(work).accept(now);
         } else {
-            workers.run(work, tracked(outcome));
+            runInBackground(work, outcome);
         }
     }
 
@@ -77,9 +77,7 @@ final class SearchWork implements Budget {
 
     private <T> Outcome<T> tracked(Outcome<T> outcome) {
         isRunning = true;
-        return Outcome.of(
-                (result, now) -> finish(() -> outcome.succeeded(now, result)),
-                (failure, now) -> finish(() -> outcome.failed(now, failure)));
+        return outcome.through(this::finish);
     }
 
     private void finish(Runnable report) {

@@ -82,7 +82,7 @@ final class StatePart extends SearchPart {
             work.read(
                     index,
                     snapshot -> Census.of(snapshot, scope, work),
-                    Outcome.of(onCounted, this::failed));
+                    new Outcome<>(onCounted, this::failed));
         } else {
             onCounted.accept(Census.EMPTY, now);
         }

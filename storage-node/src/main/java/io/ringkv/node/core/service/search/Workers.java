@@ -37,9 +37,7 @@ final class Workers {
     /** Counts work as running until the returned outcome is reported. */
     <T> Outcome<T> counted(Outcome<T> outcome) {
         running++;
-        return Outcome.of(
-                (result, now) -> finish(() -> outcome.succeeded(now, result)),
-                (failure, now) -> finish(() -> outcome.failed(now, failure)));
+        return outcome.through(this::finish);
     }
 
     private void finish(Runnable report) {
