@@ -20,11 +20,16 @@ final class IndexContext {
     final MemoryAccount memory;
     final ClusterClock clock;
     final Journal journal;
-    private SlotSet ownSlots = SlotSet.NONE;
+
+    /** The slots of database 0 whose primary this shard is in its view. */
+    SlotSet ownSlots = SlotSet.NONE;
+
+    // For the statistics
+    long indexed;
+    long rebuilds;
+
     private long bytesInFlight;
     private long backfillBytesLeft = Long.MAX_VALUE;
-    private long indexed;
-    private long rebuilds;
 
     IndexContext(NodePorts ports, StoredDocuments documents, ClusterClock clock) {
         this.port = ports.search();
@@ -32,15 +37,6 @@ final class IndexContext {
         this.memory = ports.memory();
         this.clock = clock;
         this.journal = ports.journal();
-    }
-
-    /** Returns the slots of database 0 whose primary this shard is in its view. */
-    SlotSet ownSlots() {
-        return ownSlots;
-    }
-
-    void ownSlots(SlotSet slots) {
-        ownSlots = slots;
     }
 
     /** Counts the sources that all workers together have yet to index. */
@@ -63,21 +59,5 @@ final class IndexContext {
 
     boolean mayBackfill() {
         return backfillBytesLeft > 0;
-    }
-
-    void countIndexed(int keys) {
-        indexed += keys;
-    }
-
-    long indexed() {
-        return indexed;
-    }
-
-    void countRebuild() {
-        rebuilds++;
-    }
-
-    long rebuilds() {
-        return rebuilds;
     }
 }

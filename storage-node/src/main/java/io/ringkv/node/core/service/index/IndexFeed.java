@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.ObjLongConsumer;
 
 /**
  * Brings one open index up to date. A write only records its key. Later, between operations, the feed reads the key's current
@@ -34,7 +33,6 @@ final class IndexFeed {
     private final IndexWorker worker;
     private final IndexContext context;
     private final Runnable onWork;
-    private final ObjLongConsumer<Throwable> onFailure;
 
     /** The keys of this primary's slots. Searches wait for no others. */
     private final PendingKeys own;
@@ -56,17 +54,11 @@ final class IndexFeed {
     private long appliedAt;
 
     /** @param onWork is told when {@link #hasWork} may have become true */
-    IndexFeed(
-            Schema schema,
-            IndexWorker worker,
-            IndexContext context,
-            Runnable onWork,
-            ObjLongConsumer<Throwable> onFailure) {
+    IndexFeed(Schema schema, IndexWorker worker, IndexContext context, Runnable onWork) {
         this.schema = schema;
         this.worker = worker;
         this.context = context;
         this.onWork = onWork;
-        this.onFailure = onFailure;
         this.own = new PendingKeys(context.memory);
         this.replicated = new PendingKeys(context.memory);
         this.unreadable = new PendingKeys(context.memory);
@@ -74,7 +66,7 @@ final class IndexFeed {
     }
 
     void changed(Key key) {
-        add(context.ownSlots().contains(key.slot()) ? own : replicated, key);
+        add(context.ownSlots.contains(key.slot()) ? own : replicated, key);
         if (backlog() >= BATCH_KEYS_MIN) {
             onWork.run();
         }
@@ -92,7 +84,7 @@ final class IndexFeed {
     }
 
     void ownSlotsChanged() {
-        SlotSet slots = context.ownSlots();
+        SlotSet slots = context.ownSlots;
         replicated.moveTo(own, slots);
         if (reconciliation != null
                 && !reconciliation.slots().intersects(slots)
@@ -123,12 +115,12 @@ final class IndexFeed {
 
     /** Whether the worker has all changes of this primary's slots up to the mark. */
     boolean hasSubmitted(long mark) {
-        return own.hasTaken(mark) && isReconciled() && !unreadable.hasKeyIn(context.ownSlots());
+        return own.hasTaken(mark) && isReconciled() && !unreadable.hasKeyIn(context.ownSlots);
     }
 
     /** Whether that is true for the slots of this primary. */
     boolean isReconciled() {
-        SlotSet slots = context.ownSlots();
+        SlotSet slots = context.ownSlots;
         return !awaitsReconciliation(slots)
                 && (reconciliation == null || !reconciliation.slots().intersects(slots));
     }
@@ -190,8 +182,8 @@ final class IndexFeed {
             continueReconciliation(nowMs);
         }
         submit(now);
-        if (reconciliation != null && reconciliation.needsPage()) {
-            reconciliation.requestPage(worker, onWork, onFailure);
+        if (reconciliation != null) {
+            reconciliation.requestPageIfNeeded(worker, onWork);
         }
     }
 
@@ -218,7 +210,7 @@ final class IndexFeed {
         if (reconciliation == null && !unreconciled.isEmpty()) {
             SlotSet all = SlotSet.of(unreconciled);
             SlotSet slots =
-                    all.intersects(context.ownSlots()) ? all.intersection(context.ownSlots()) : all;
+                    all.intersects(context.ownSlots) ? all.intersection(context.ownSlots) : all;
             slots.removeFrom(unreconciled);
             reconciliation = new Reconciliation(schema, slots, context.documents);
         }
@@ -265,7 +257,7 @@ final class IndexFeed {
             inFlight.release(bytes);
             context.addInFlight(-bytes);
             appliedAt = at;
-            context.countIndexed(keys);
+            context.indexed += keys;
             onWork.run();
         });
         batch = new ArrayList<>();

@@ -118,23 +118,14 @@ final class IndexWorker {
 
     /** Reads a snapshot with all earlier changes, beside the later ones. The outcome is always reported. */
     <T> void read(Function<Snapshot, T> reader, Outcome<T> outcome) {
-        lane.submit(() -> {
-            Snapshot snapshot;
-            try {
-                snapshot = guarded(() -> store().snapshot());
-            } catch (RuntimeException | InternalError failure) {
-                port.runOnLoop(now -> {
-                    fail(failure, now);
-                    outcome.onFailure().accept(new IndexUnavailableException(), now);
-                });
-                return null;
-            }
-            return () -> port.runOnLoop(outcome.of(() -> {
-                try (snapshot) {
-                    return reader.apply(snapshot);
-                }
-            }));
-        });
+        inOrderThenBeside(
+                () -> store().snapshot(),
+                snapshot -> {
+                    try (snapshot) {
+                        return reader.apply(snapshot);
+                    }
+                },
+                outcome);
     }
 
     void verify() {
@@ -147,26 +138,19 @@ final class IndexWorker {
     }
 
     void commit(long checkpoint, LongConsumer onCommitted) {
-        Outcome<Boolean> outcome = unlessClosed((done, now) -> onCommitted.accept(now));
-        lane.submit(() -> {
-            Runnable commit;
-            try {
-                commit = guarded(() -> {
+        inOrderThenBeside(
+                () -> {
                     Runnable prepared = store().prepareCommit(checkpoint, false);
                     diskBytes = store().diskBytes();
                     awaitsDiskSpace = store().awaitsDiskSpace();
                     limitMemory();
                     return prepared;
-                });
-            } catch (RuntimeException | InternalError failure) {
-                port.runOnLoop(now -> fail(failure, now));
-                return null;
-            }
-            return () -> port.runOnLoop(outcome.of(() -> {
-                commit.run();
-                return true;
-            }));
-        });
+                },
+                prepared -> {
+                    prepared.run();
+                    return true;
+                },
+                unlessClosed((done, now) -> onCommitted.accept(now)));
     }
 
     /** Commits, and closes the store. The event loop has stopped, so a failure is thrown to the port. */
@@ -221,6 +205,23 @@ final class IndexWorker {
         });
     }
 
+    /** Runs the first piece of work in order, and the rest beside the later calls. */
+    private <P, T> void inOrderThenBeside(
+            Supplier<P> first, Function<P, T> rest, Outcome<T> outcome) {
+        lane.submit(() -> {
+            try {
+                P prepared = guarded(first);
+                return () -> port.runOnLoop(outcome.of(() -> rest.apply(prepared)));
+            } catch (RuntimeException | InternalError failure) {
+                port.runOnLoop(now -> {
+                    fail(failure, now);
+                    outcome.onFailure().accept(new IndexUnavailableException(), now);
+                });
+                return null;
+            }
+        });
+    }
+
     private <T> T guarded(Supplier<T> work) {
         if (hasFailed) {
             throw new IndexUnavailableException();
@@ -241,7 +242,8 @@ final class IndexWorker {
                 this::fail);
     }
 
-    private void fail(Throwable failure, long now) {
+    /** Has the store rebuilt, unless it is deleted already. */
+    void fail(Throwable failure, long now) {
         if (!isClosed) {
             onFailure.accept(failure, now);
         }

@@ -67,7 +67,6 @@ public final class LocalIndex {
         this.context = context;
         this.lane = context.port.newLane();
         this.onWork = onWork;
-        this.worker = newWorker();
         open(checkpoint);
     }
 
@@ -80,21 +79,12 @@ public final class LocalIndex {
         }
     }
 
-    private IndexWorker newWorker() {
-        return new IndexWorker(
-                context.port, lane, definition, schema, context.memory, this::failed);
-    }
-
     private void open(long checkpoint) {
-        IndexWorker opening = worker;
-        IndexFeed started = new IndexFeed(
-                schema, opening, context, () -> onWork.accept(this), (failure, now) -> {
-                    if (opening.equals(worker)) {
-                        failed(failure, now);
-                    }
-                });
+        worker = new IndexWorker(
+                context.port, lane, definition, schema, context.memory, this::failed);
+        IndexFeed started = new IndexFeed(schema, worker, context, () -> onWork.accept(this));
         feed = started;
-        opening.open((stored, now) -> {
+        worker.open((stored, now) -> {
             isOpen = true;
             if (stored == IndexStore.NO_CHECKPOINT || stored != checkpoint) {
                 started.reconcile(0, Slots.COUNT);
@@ -104,12 +94,9 @@ public final class LocalIndex {
     }
 
     private void failed(Throwable failure, long now) {
-        if (feed == null) {
-            return;
-        }
         context.journal.event("the search index " + Words.quoted(definition.name())
                 + " has failed, and is rebuilt: " + failure);
-        context.countRebuild();
+        context.rebuilds++;
         delete();
         retryNanos = now - retryAt > RETRY_NANOS_MAX
                 ? RETRY_NANOS_MIN
@@ -245,7 +232,6 @@ public final class LocalIndex {
         if (feed != null) {
             feed.tick();
         } else if (now >= retryAt) {
-            worker = newWorker();
             open(IndexStore.NO_CHECKPOINT);
         }
     }

@@ -62,7 +62,7 @@ public final class LocalIndexes implements StatsSource {
 
     /** Returns the slots of database 0 whose primary this shard is in its view. */
     public SlotSet ownSlots() {
-        return context.ownSlots();
+        return context.ownSlots;
     }
 
     public void use(Indexes definitions) {
@@ -111,8 +111,8 @@ public final class LocalIndexes implements StatsSource {
         }
         SlotSet own = Primaries.slotsByPrimary(views.view(), SlotSet.HASH_SLOTS)
                 .getOrDefault(self, SlotSet.NONE);
-        if (!own.equals(context.ownSlots())) {
-            context.ownSlots(own);
+        if (!own.equals(context.ownSlots)) {
+            context.ownSlots = own;
             all.forEach(LocalIndex::ownSlotsChanged);
         }
     }
@@ -188,8 +188,8 @@ public final class LocalIndexes implements StatsSource {
                 .withItem(StatsSource.count(
                         "search-backlog",
                         all.stream().mapToLong(LocalIndex::backlog).sum()))
-                .withItem(StatsSource.count("search-indexed", context.indexed()))
-                .withItem(StatsSource.count("search-rebuilds", context.rebuilds()))
+                .withItem(StatsSource.count("search-indexed", context.indexed))
+                .withItem(StatsSource.count("search-rebuilds", context.rebuilds))
                 .withItem(StatsSource.count(
                         "search-disk-bytes",
                         all.stream().mapToLong(LocalIndex::diskBytes).sum()));

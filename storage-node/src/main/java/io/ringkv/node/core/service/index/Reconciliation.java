@@ -17,7 +17,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 
 /**
  * Finds the keys of some slots whose documents an index lacks, has in another version, or has without a row. It merges the
@@ -76,11 +75,10 @@ final class Reconciliation {
         return keysSeen / (1.0 + Math.max(keysSeen, keyCount));
     }
 
-    boolean needsPage() {
-        return page == null && !awaitsPage && !isDone();
-    }
-
-    void requestPage(IndexWorker worker, Runnable onPage, ObjLongConsumer<Throwable> onFailure) {
+    void requestPageIfNeeded(IndexWorker worker, Runnable onPage) {
+        if (page != null || awaitsPage) {
+            return;
+        }
         awaitsPage = true;
         byte[] start = from;
         byte[] prefix = prefixes.element();
@@ -92,7 +90,7 @@ final class Reconciliation {
                             awaitsPage = false;
                             onPage.run();
                         },
-                        onFailure));
+                        worker::fail));
     }
 
     private IndexedKeys list(Snapshot snapshot, byte[] start, byte[] prefix) {
