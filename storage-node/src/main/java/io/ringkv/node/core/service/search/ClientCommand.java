@@ -99,15 +99,8 @@ final class ClientCommand {
     void gather(long now, PartRequest request, ObjLongConsumer<List<byte[]>> action) {
         work.release();
         onParts = action;
-        Gather started = new Gather(
-                primaries,
-                request,
-                context.ports().random().nextLong(),
-                index.definition().revision(),
-                deadline,
-                context.config().timing().requestTimeoutNanos());
-        gather = started;
-        started.start(now);
+        gather = new Gather(
+                now, context, primaries, request, index.definition().revision(), deadline);
     }
 
     /** Runs work on the parts of the last round, outside the event loop if they are large. */

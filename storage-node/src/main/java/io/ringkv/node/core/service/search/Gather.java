@@ -23,43 +23,42 @@ final class Gather {
     private final long id;
     private final long revision;
     private final long deadline;
+
+    /** How long the request is repeated while a primary cannot be reached. */
     private final long unavailableNanosMax;
-    private @Nullable Round round;
+
+    private Round round;
     private long availableAt;
 
-    /** @param unavailableNanosMax how long the request is repeated while a primary cannot be reached */
+    /** Sends the request. */
     Gather(
+            long now,
+            SearchContext context,
             Primaries primaries,
             PartRequest request,
-            long id,
             long revision,
-            long deadline,
-            long unavailableNanosMax) {
+            long deadline) {
         this.primaries = primaries;
         this.request = request;
-        this.id = id;
+        this.id = context.ports().random().nextLong();
         this.revision = revision;
         this.deadline = deadline;
-        this.unavailableNanosMax = unavailableNanosMax;
+        this.unavailableNanosMax = context.config().timing().requestTimeoutNanos();
+        availableAt = now;
+        round = ask(now);
     }
 
-    void start(long now) {
-        Reply error = error();
-        availableAt = error != null && error.isError(ErrorCode.UNAVAILABLE) ? availableAt : now;
+    private Round ask(long now) {
         long left = deadline - now;
         Request part = request.toRequest(new PartRequest.Header(
                 id, revision, primaries.epoch(), left - Math.min(MARGIN_NANOS_MAX, left / 10)));
-        round = primaries.ask(now, primaries.ofDatabase0(), node -> part);
-    }
-
-    private @Nullable Reply error() {
-        return round == null ? null : round.error();
+        return primaries.ask(now, primaries.ofDatabase0(), node -> part);
     }
 
     /** Returns null until all primaries have replied in one round. */
     @Nullable
     List<byte[]> parts() {
-        return round != null && round.hasSucceeded()
+        return round.hasSucceeded()
                 ? round.replies().stream()
                         .map(reply -> Objects.requireNonNull(reply.block()))
                         .toList()
@@ -69,7 +68,7 @@ final class Gather {
     /** Returns the error that ends the command; null if there is none. */
     @Nullable
     Reply failure(long now) {
-        Reply error = error();
+        Reply error = round.error();
         boolean isFinal = error != null
                 && (error.errorClass() != ErrorClass.RETRY
                         || now >= deadline
@@ -80,7 +79,7 @@ final class Gather {
 
     /** Stops the primaries that are still working. One that misses this stops at the deadline. */
     void cancel(long now) {
-        if (round != null && !round.isComplete()) {
+        if (!round.isComplete()) {
             round.nodes()
                     .forEach(node ->
                             primaries.send(now, node, PartRequest.cancellation(id), reply -> {}));
@@ -88,8 +87,10 @@ final class Gather {
     }
 
     void retryIfFailed(long now) {
-        if (round != null && round.isComplete() && round.error() != null && failure(now) == null) {
-            start(now);
+        Reply error = round.error();
+        if (round.isComplete() && error != null && failure(now) == null) {
+            availableAt = error.isError(ErrorCode.UNAVAILABLE) ? availableAt : now;
+            round = ask(now);
         }
     }
 }

@@ -47,7 +47,9 @@ final class IndexReports {
                 (parts, at) -> command.reply(at, out -> {
                     Set<String> tags = new TreeSet<>();
                     for (byte[] part : parts) {
-                        List<String> ofPart = readNames(Unpooled.wrappedBuffer(part));
+                        ByteBuf in = Unpooled.wrappedBuffer(part);
+                        List<String> ofPart =
+                                WireFields.readList(in, () -> WireFields.readText(in));
                         command.budget().reserve((long) NamedValue.BYTES * ofPart.size());
                         tags.addAll(ofPart);
                     }
@@ -62,9 +64,5 @@ final class IndexReports {
             throw new RespException(field == null ? "No such field" : "Not a tag field");
         }
         return field;
-    }
-
-    private static List<String> readNames(ByteBuf in) {
-        return WireFields.readList(in, () -> WireFields.readText(in));
     }
 }

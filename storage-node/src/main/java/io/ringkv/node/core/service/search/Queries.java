@@ -25,6 +25,9 @@ final class Queries {
     private final boolean isAggregation;
     private @Nullable Statistics statistics;
 
+    /** The hit before the page, once a round has found it. */
+    private @Nullable Hit after;
+
     private Queries(long now, ClientCommand command, Plan plan, boolean isAggregation) {
         this.command = command;
         this.plan = plan;
@@ -43,7 +46,7 @@ final class Queries {
             if (skips) {
                 rounds.skipToPage(at, search);
             } else {
-                rounds.replyWithPage(at, search, plan.limit(), null);
+                rounds.replyWithPage(at, search);
             }
         });
     }
@@ -53,37 +56,25 @@ final class Queries {
                 new AggregateCommand(command.index().schema(), command.arguments());
         Plan plan = aggregate.plan();
         Queries rounds = new Queries(now, command, plan, true);
-        rounds.withStatistics(
-                now,
-                false,
-                at -> rounds.gatherHits(
-                        at,
-                        plan.limit(),
-                        true,
-                        null,
-                        (hits, later) ->
-                                // Few rows can still have long steps.
-                                command.computeInBackground(
-                                        () -> aggregate.run(hits.total(), hits, command.budget()),
-                                        (rows, done) -> replyWithRows(
-                                                done,
-                                                command,
-                                                rows,
-                                                aggregate.cursor(),
-                                                cursors))));
+        rounds.withStatistics(now, false, at -> rounds.replyWithRows(at, aggregate, cursors));
     }
 
-    private static void replyWithRows(
-            long now,
-            ClientCommand command,
-            AggregateRows rows,
-            AggregateCommand.@Nullable CursorOptions cursor,
-            Cursors cursors) {
-        if (cursor != null) {
-            cursors.open(now, command, rows, cursor);
-        } else {
-            command.reply(now, rows.bytes(), out -> rows.writeNext(rows.size(), out));
-        }
+    private void replyWithRows(long now, AggregateCommand aggregate, Cursors cursors) {
+        ObjLongConsumer<AggregateRows> onRows = (rows, at) -> {
+            AggregateCommand.CursorOptions cursor = aggregate.cursor();
+            if (cursor != null) {
+                cursors.open(at, command, rows, cursor);
+            } else {
+                command.reply(at, rows.bytes(), out -> rows.writeNext(rows.size(), out));
+            }
+        };
+        // Few rows can still have long steps.
+        gatherHits(
+                now,
+                plan.limit(),
+                true,
+                (hits, at) -> command.computeInBackground(
+                        () -> aggregate.run(hits.total(), hits, command.budget()), onRows));
     }
 
     /** @param hasSeveralRounds whether scores must be comparable between them */
@@ -92,7 +83,7 @@ final class Queries {
             next.accept(now);
             return;
         }
-        command.gather(now, request(PartRequest.Kind.STATISTICS, 0, false, null), (parts, at) -> {
+        command.gather(now, request(PartRequest.Kind.STATISTICS, 0, false), (parts, at) -> {
             statistics = parts.stream()
                     .map(part -> SearchFields.readStatistics(Unpooled.wrappedBuffer(part)))
                     .reduce(Statistics::plus)
@@ -101,53 +92,39 @@ final class Queries {
         });
     }
 
-    private PartRequest request(
-            PartRequest.Kind kind, int limit, boolean readsValues, @Nullable Hit after) {
+    private PartRequest request(PartRequest.Kind kind, int limit, boolean readsValues) {
         return new PartRequest(
                 kind, isAggregation, command.arguments(), limit, readsValues, statistics, after);
     }
 
     private void gatherHits(
-            long now,
-            int limit,
-            boolean readsValues,
-            @Nullable Hit after,
-            ObjLongConsumer<MergedHits> action) {
+            long now, int limit, boolean readsValues, ObjLongConsumer<MergedHits> action) {
         command.gather(
                 now,
-                request(PartRequest.Kind.HITS, limit, readsValues, after),
+                request(PartRequest.Kind.HITS, limit, readsValues),
                 (parts, at) -> action.accept(new MergedHits(parts, plan.ranking(), limit), at));
     }
 
     private void skipToPage(long now, SearchCommand search) {
-        gatherHits(
-                now,
-                search.offset(),
-                false,
-                null,
-                (hits, at) -> command.compute(
-                        at, () -> hits.toList(command.budget()), (before, later) -> {
-                            if (before.size() < search.offset()) {
-                                command.reply(
-                                        later,
-                                        out -> search.write(hits.total(), List.of(), 0, out));
-                            } else {
-                                replyWithPage(
-                                        later,
-                                        search,
-                                        search.count(),
-                                        before.get(before.size() - 1));
-                            }
-                        }));
+        gatherHits(now, search.offset(), false, (hits, at) -> {
+            command.compute(at, () -> hits.toList(command.budget()), (before, later) -> {
+                if (before.size() < search.offset()) {
+                    command.reply(later, out -> search.write(hits.total(), List.of(), 0, out));
+                } else {
+                    after = before.get(before.size() - 1);
+                    replyWithPage(later, search);
+                }
+            });
+        });
     }
 
-    private void replyWithPage(long now, SearchCommand search, int limit, @Nullable Hit after) {
+    private void replyWithPage(long now, SearchCommand search) {
         int skipped = after == null ? 0 : search.offset();
+        int limit = after == null ? plan.limit() : search.count();
         gatherHits(
                 now,
                 limit,
                 true,
-                after,
                 (hits, at) -> command.reply(
                         at,
                         out -> search.write(
