@@ -25,7 +25,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /** Serves the subcommands of {@code BACKUP} that read or change the {@link BackupSchedule}, or ask for the server's RDB file. */
 public final class ScheduleRequests implements Service, StatsSource {
@@ -102,7 +101,13 @@ public final class ScheduleRequests implements Service, StatsSource {
     }
 
     private void backUp(boolean waits, Consumer<Reply> respond) {
-        start(respond, number -> await(waits, waiting, number, respond));
+        // Only a backup that starts from now on may answer the request.
+        // Another node may have taken the next number for a backup that is running already.
+        // Repeating the last number changes nothing, but brings the settings here up to date.
+        ask(schedule().requested(), respond, () -> {
+            long number = schedule().requested() + 1;
+            ask(number, respond, () -> await(waits, waiting, number, respond));
+        });
     }
 
     private void writeFile(boolean waits, Consumer<Reply> respond) {
@@ -128,16 +133,6 @@ public final class ScheduleRequests implements Service, StatsSource {
                             .build(),
                     respond);
         }
-    }
-
-    /** @param onRequested takes the number of a request that only a backup which starts from now on can answer */
-    private void start(Consumer<Reply> onError, LongConsumer onRequested) {
-        // Another node may have taken the next number for a backup that is running already.
-        // Repeating the last number changes nothing, but brings the settings here up to date.
-        ask(schedule().requested(), onError, () -> {
-            long number = schedule().requested() + 1;
-            ask(number, onError, () -> onRequested.accept(number));
-        });
     }
 
     private void ask(long number, Consumer<Reply> onError, Runnable next) {

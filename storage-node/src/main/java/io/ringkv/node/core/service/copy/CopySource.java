@@ -169,8 +169,11 @@ final class CopySource {
         countAtRound = tracker.count();
     }
 
-    /** Returns the next commands of the round. */
+    /** Returns the next commands of the round; an error unless its rows are {@linkplain #captured captured}. */
     Reply read() {
+        if (!isCaptured) {
+            return INTERRUPTED;
+        }
         Round current = round;
         if (current == null) {
             clearRound();
@@ -224,11 +227,6 @@ final class CopySource {
     /** Call this once the rows of the round are committed. */
     void captured() {
         isCaptured = true;
-    }
-
-    /** Whether {@link #read} may be called. */
-    boolean isInRound() {
-        return isCaptured;
     }
 
     /** Returns a number that changes whenever a round is aborted, or one that was about to begin. */

@@ -188,7 +188,7 @@ public final class CopySources implements SnapshotListener {
             requests.pauses.end(pauseOf(request));
             onReply.accept(Reply.ok());
         } else {
-            onReply.accept(source.isInRound() ? source.read() : CopySource.INTERRUPTED);
+            onReply.accept(source.read());
         }
     }
 

@@ -24,7 +24,6 @@ import io.ringkv.redis.tree.Steps;
 import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -90,10 +89,9 @@ final class Round {
 
     private final long expiredByMs;
     private final List<ChangedSlot> slots;
-    private final Iterator<ChangedSlot> remaining;
+    private final Steps ofSlots;
     private final CommandBuffer out;
     private final ReplicaCommands commands;
-    private Steps ofSlot = Steps.NONE;
 
     /** The collection that is being sent. */
     private @Nullable Steps ofKey;
@@ -127,7 +125,7 @@ final class Round {
         this.scanned = toScan.isEmpty() ? null : new FrozenRows(rows, SlotSet.of(toScan));
         this.expiredByMs = expiredByMs;
         this.slots = slots;
-        this.remaining = slots.iterator();
+        this.ofSlots = Steps.ofEach(slots.iterator(), this::begin);
         this.commands = new ReplicaCommands(target, "ringkv-marker-" + id, out);
     }
 
@@ -182,9 +180,8 @@ final class Round {
     private void step() {
         if (ofKey != null) {
             ofKey = ofKey.step() ? ofKey : null;
-        } else if (!ofSlot.step()) {
-            isDone = !remaining.hasNext();
-            ofSlot = isDone ? Steps.NONE : begin(remaining.next());
+        } else {
+            isDone = !ofSlots.step();
         }
     }
 
