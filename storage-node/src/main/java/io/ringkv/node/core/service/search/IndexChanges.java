@@ -13,6 +13,8 @@ import io.ringkv.redis.wire.RespWriter;
 import io.ringkv.search.schema.Schema;
 import io.ringkv.search.schema.Words;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,7 +33,19 @@ final class IndexChanges {
                 args.text(1), Schema.parse(args.from(2)).prefixes(), args.from(2));
     }
 
-    static IndexChange alter(Args args, IndexDefinition index) throws RespException {
+    /** Returns null for a command that does more than change the definition of this index. */
+    static @Nullable IndexChange of(Args args, IndexDefinition index) throws RespException {
+        return switch (args.name()) {
+            case "ft.alter" -> alter(args, index);
+            case "ft.aliasadd" -> alias(IndexChange.Kind.ADD_ALIAS, args, index);
+            case "ft.aliasupdate" -> alias(IndexChange.Kind.MOVE_ALIAS, args, index);
+            case "ft.aliasdel" -> alias(IndexChange.Kind.DELETE_ALIAS, args, index);
+            case "ft.dropindex" -> args.is(2, "dd", 0) ? null : IndexChange.drop(index);
+            default -> null;
+        };
+    }
+
+    private static IndexChange alter(Args args, IndexDefinition index) throws RespException {
         requireShort(args);
         Words words = new Words(args.from(2));
         if (words.take("SKIPINITIALSCAN")) {
@@ -46,7 +60,7 @@ final class IndexChanges {
         return IndexChange.alter(index, arguments);
     }
 
-    static IndexChange alias(IndexChange.Kind kind, Args args, IndexDefinition index)
+    private static IndexChange alias(IndexChange.Kind kind, Args args, IndexDefinition index)
             throws RespException {
         requireText(args, 1);
         return IndexChange.ofAlias(kind, index, args.text(1));

@@ -101,7 +101,8 @@ public final class Searches implements Service, StatsSource {
             if (isFlush(args)) {
                 IndexChanges.submit(catalog, IndexChange.dropAll(), call, respond);
             } else if (args.name().equals("ft.create")) {
-                create(call, catalog, respond);
+                IndexChanges.submit(
+                        catalog, IndexChanges.create(args, call.database()), call, respond);
             } else if (args.name().equals("ft._list")) {
                 List<IndexDefinition> all = catalog.catalog().indexes().all();
                 respond.accept(ReplyHandlers.encode(call, out -> {
@@ -109,17 +110,11 @@ public final class Searches implements Service, StatsSource {
                     all.forEach(index -> out.bulk(index.name()));
                 }));
             } else {
-                execute(now, connection, call, resolve(call, catalog), catalog, respond);
+                execute(now, connection, call, catalog, respond);
             }
         } catch (RespException e) {
             respond.accept(ReplyHandlers.encode(call, out -> out.error(e.error())));
         }
-    }
-
-    private void create(Request call, CatalogSync catalog, Consumer<Reply> respond)
-            throws RespException {
-        IndexChange change = IndexChanges.create(Args.of(call), call.database());
-        IndexChanges.submit(catalog, change, call, respond);
     }
 
     /** Client libraries look for the texts of these errors. */
@@ -144,34 +139,19 @@ public final class Searches implements Service, StatsSource {
     }
 
     private void execute(
-            long now,
-            long connection,
-            Request call,
-            IndexDefinition index,
-            CatalogSync catalog,
-            Consumer<Reply> respond)
+            long now, long connection, Request call, CatalogSync catalog, Consumer<Reply> respond)
             throws RespException {
         Args args = Args.of(call);
-        Consumer<IndexChange> change = next -> IndexChanges.submit(catalog, next, call, respond);
-        switch (args.name()) {
-            case "ft.alter" -> change.accept(IndexChanges.alter(args, index));
-            case "ft.aliasadd" ->
-                change.accept(IndexChanges.alias(IndexChange.Kind.ADD_ALIAS, args, index));
-            case "ft.aliasupdate" ->
-                change.accept(IndexChanges.alias(IndexChange.Kind.MOVE_ALIAS, args, index));
-            case "ft.aliasdel" ->
-                change.accept(IndexChanges.alias(IndexChange.Kind.DELETE_ALIAS, args, index));
-            case "ft.cursor|read", "ft.cursor|del" ->
-                cursors.forward(now, call, index, primaries, respond);
-            default -> {
-                if (args.name().equals("ft.dropindex") && !args.is(2, "dd", 0)) {
-                    change.accept(IndexChange.drop(index));
-                } else if (commands.size() >= COMMANDS_MAX) {
-                    respond.accept(TOO_MANY);
-                } else {
-                    start(now, connection, call, index, catalog, respond);
-                }
-            }
+        IndexDefinition index = resolve(call, catalog);
+        IndexChange change = IndexChanges.of(args, index);
+        if (change != null) {
+            IndexChanges.submit(catalog, change, call, respond);
+        } else if (args.name().equals("ft.cursor|read") || args.name().equals("ft.cursor|del")) {
+            cursors.forward(now, call, index, primaries, respond);
+        } else if (commands.size() >= COMMANDS_MAX) {
+            respond.accept(TOO_MANY);
+        } else {
+            start(now, connection, call, index, catalog, respond);
         }
     }
 
