@@ -61,6 +61,8 @@ public final class Reservation {
 
     /** Reserves memory for work that has been admitted and cannot be refused any more, even beyond the limits. */
     public void add(long more) {
+        // Tests and the simulator check this. A wrong count is no reason to stop a server.
+        assert bytes + more >= 0 : "more memory is released than was reserved for " + purpose;
         long missing = missing(more);
         bytes += more;
         if (missing != 0) {

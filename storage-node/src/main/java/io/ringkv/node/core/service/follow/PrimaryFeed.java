@@ -129,7 +129,7 @@ final class PrimaryFeed {
 
     /** @param onReply receives the next changes, or an empty reply after a second */
     void poll(long now, Consumer<Reply> onReply) {
-        end();
+        failPoll();
         pendingPoll = onReply;
         polledAt = now;
     }
@@ -141,6 +141,10 @@ final class PrimaryFeed {
     /** Closes the feed, and fails a pending poll. */
     void end() {
         memory.releaseAll();
+        failPoll();
+    }
+
+    private void failPoll() {
         if (pendingPoll != null) {
             Consumer<Reply> onReply = pendingPoll;
             pendingPoll = null;

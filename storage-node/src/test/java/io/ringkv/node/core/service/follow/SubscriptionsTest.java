@@ -2,6 +2,7 @@ package io.ringkv.node.core.service.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.model.memory.Purpose;
 import io.ringkv.model.record.ReplicatedRecord;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.scripted.ScriptedNetwork;
@@ -90,6 +91,20 @@ class SubscriptionsTest {
         primary.execute("DELETE" + KEY + "before");
         primary.node.seconds(0.1);
         assertThat(events()).containsExactly("a=2", "before");
+    }
+
+    @Test
+    void uncommitted_changes_count_toward_the_budget_across_polls() {
+        follow();
+        primary.send("PUT" + KEY + "a " + "v".repeat(50_000));
+        primary.node.seconds(0.1);
+        long waiting = primary.node.memory.budget().used(Purpose.CHANGE_FEEDS);
+
+        primary.node.seconds(1.2);
+
+        assertThat(primary.node.memory.budget().used(Purpose.CHANGE_FEEDS))
+                .isEqualTo(waiting)
+                .isGreaterThan(50_000);
     }
 
     @Test
