@@ -37,6 +37,7 @@ record PackageOrder(String root, List<String> names, List<String> exported) {
                             "script",
                             "read",
                             "append",
+                            "background",
                             "write",
                             "maintenance",
                             "serving"),

@@ -15,44 +15,6 @@ import java.util.function.Supplier;
  * node without an index calls none of these methods.
  */
 public interface SearchPort {
-    /** For a node that never has an index. */
-    SearchPort NONE = new SearchPort() {
-        @Override
-        public Stemmers stemmers() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public IndexStore openStore(IndexDefinition definition, Schema schema) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void deleteStore(IndexDefinition definition) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Lane newLane() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void run(Runnable work) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void runAlone(Runnable part) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void runOnLoop(LongConsumer action) {
-            throw new UnsupportedOperationException();
-        }
-    };
-
     /** Runs its tasks one at a time, in order. */
     @FunctionalInterface
     interface Lane {

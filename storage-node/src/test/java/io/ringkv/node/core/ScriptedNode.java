@@ -37,6 +37,7 @@ import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.PermissionCache;
 import io.ringkv.redis.request.VerbAction;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -103,11 +104,19 @@ public final class ScriptedNode implements NodeDisk {
                         () -> 1_700_000_000_000L + now / 1_000_000,
                         new SplittableRandom(1),
                         background,
-                        SearchPort.NONE,
+                        noSearch(),
                         memory,
                         shared,
                         journal::add));
         turn(() -> core.start(now));
+    }
+
+    private static SearchPort noSearch() {
+        Class<?>[] types = {SearchPort.class};
+        return (SearchPort) Proxy.newProxyInstance(
+                SearchPort.class.getClassLoader(), types, (port, method, arguments) -> {
+                    throw new UnsupportedOperationException("this node has no search index");
+                });
     }
 
     /** Returns a node that has joined, is connected to both peers, and holds this view. */

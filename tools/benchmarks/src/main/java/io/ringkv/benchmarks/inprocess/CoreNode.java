@@ -30,6 +30,7 @@ import io.ringkv.protocol.view.View;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -63,10 +64,18 @@ final class CoreNode implements Network, NodeDisk {
                         () -> START_MS + cluster.now() / 1_000_000,
                         new SplittableRandom(number),
                         new NoBackground(),
-                        SearchPort.NONE,
+                        noSearch(),
                         memory.openAccount(),
                         new SharedState(memory),
                         what -> {}));
+    }
+
+    private static SearchPort noSearch() {
+        Class<?>[] types = {SearchPort.class};
+        return (SearchPort) Proxy.newProxyInstance(
+                SearchPort.class.getClassLoader(), types, (port, method, arguments) -> {
+                    throw new UnsupportedOperationException("this node has no search index");
+                });
     }
 
     private static NodeConfig config(int number, boolean leases) {

@@ -7,6 +7,7 @@ import io.ringkv.model.settings.Setting;
 import io.ringkv.model.settings.Settings;
 import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.cluster.peer.Peers;
+import io.ringkv.node.core.execution.background.ScriptKill;
 import io.ringkv.node.core.request.pending.Operation;
 import io.ringkv.protocol.Request;
 import io.ringkv.protocol.Verb;

@@ -6,6 +6,7 @@ import io.ringkv.node.core.cluster.peer.DurableView;
 import io.ringkv.node.core.config.NodeBounds;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.execution.buffer.Audience;
+import io.ringkv.node.core.execution.buffer.LocalRows;
 import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;

@@ -1,6 +1,7 @@
 package io.ringkv.node.core.execution.write;
 
 import io.ringkv.model.record.Row;
+import io.ringkv.node.core.execution.buffer.LocalRows;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.OperationRows;
 import io.ringkv.node.core.execution.buffer.SlotLogPosition;

@@ -6,6 +6,7 @@ import io.ringkv.node.core.execution.append.DeferredWrites;
 import io.ringkv.node.core.execution.append.InternalWrites;
 import io.ringkv.node.core.execution.append.SlotLog;
 import io.ringkv.node.core.execution.append.UncommittedMessages;
+import io.ringkv.node.core.execution.background.BackgroundRunner;
 import io.ringkv.node.core.execution.context.ClusterLinks;
 import io.ringkv.node.core.execution.context.LocalSlots;
 import io.ringkv.node.core.execution.read.ReadConfirmation;

@@ -2,11 +2,11 @@ package io.ringkv.node.core.service.transaction.manager;
 
 import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.request.ScanRequest;
+import io.ringkv.node.core.execution.background.BackgroundRunner;
+import io.ringkv.node.core.execution.background.ScriptKill;
 import io.ringkv.node.core.execution.buffer.OperationLimits;
 import io.ringkv.node.core.execution.buffer.RowKeyStore;
-import io.ringkv.node.core.execution.write.BackgroundRunner;
 import io.ringkv.node.core.execution.write.CommandEvaluator;
-import io.ringkv.node.core.execution.write.ScriptKill;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.port.Background;

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.background;
 
 import io.ringkv.model.memory.MemoryAccount;
 import io.ringkv.model.message.KeyEvents;
@@ -31,7 +31,8 @@ public final class BackgroundRunner {
     /** Includes the jobs that were cancelled, until their threads have stopped. */
     private final Set<Job> running = new LinkedHashSet<>();
 
-    BackgroundRunner(NodePorts ports, NodeBounds bounds, DurableView views, Audience audience) {
+    public BackgroundRunner(
+            NodePorts ports, NodeBounds bounds, DurableView views, Audience audience) {
         this.background = ports.background();
         this.account = ports.memory();
         this.bounds = bounds;
@@ -69,7 +70,7 @@ public final class BackgroundRunner {
         /** Stops the script for {@code SCRIPT KILL}. Returns false if no request waits for its result any more. */
         protected abstract boolean kill(long now);
 
-        protected final void start() {
+        public final void start() {
             runner.running.add(this);
             handle = runner.background.submit(this);
         }
@@ -83,7 +84,7 @@ public final class BackgroundRunner {
         }
 
         /** Stops the thread, or releases the memory of the result if it has finished. */
-        protected final void cancel() {
+        public final void cancel() {
             if (isFinished) {
                 memory.release();
             } else if (handle != null) {

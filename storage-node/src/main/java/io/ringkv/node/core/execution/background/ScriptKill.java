@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.background;
 
 import io.ringkv.model.actor.Network;
 import io.ringkv.node.core.cluster.peer.Peer;
@@ -45,7 +45,7 @@ public final class ScriptKill {
     }
 
     /** Returns the script of a request that has one. The first one stands for all of a batch. */
-    static ScriptCall firstScript(Action action) {
+    public static ScriptCall firstScript(Action action) {
         return action.parts().stream()
                 .filter(ScriptAction.class::isInstance)
                 .map(part -> ((ScriptAction) part).call())

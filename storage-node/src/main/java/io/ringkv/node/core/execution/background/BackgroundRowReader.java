@@ -1,6 +1,7 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.background;
 
 import io.ringkv.model.record.Row;
+import io.ringkv.node.core.execution.buffer.LocalRows;
 import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
@@ -20,7 +21,7 @@ import java.util.Map;
  * The rows of a slot for an operation that is evaluated on a background thread. Each read is delegated to the event
  * loop. The operation has locked the slot, so the rows are as they were when it started.
  */
-final class BackgroundRowReader implements NewestRows {
+public final class BackgroundRowReader implements NewestRows {
     /** The number of rows that are read in one event loop turn. */
     private static final int ROWS_PER_TURN = 200;
 
@@ -41,7 +42,8 @@ final class BackgroundRowReader implements NewestRows {
 
     private long innerPageBytes;
 
-    BackgroundRowReader(Rows rows, KeyLists keyLists, Slot slot, Background.CoreAccess core) {
+    public BackgroundRowReader(
+            Rows rows, KeyLists keyLists, Slot slot, Background.CoreAccess core) {
         this.rows = rows;
         this.keyLists = keyLists;
         this.slot = slot;

@@ -1,7 +1,6 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.buffer;
 
 import io.ringkv.model.record.Row;
-import io.ringkv.node.core.execution.buffer.NewestRows;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.redis.tree.Page;
@@ -9,10 +8,10 @@ import io.ringkv.redis.tree.Page;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of this shard, for an operation on the event loop. */
-class LocalRows implements NewestRows {
+public class LocalRows implements NewestRows {
     private final Rows rows;
 
-    LocalRows(Rows rows) {
+    public LocalRows(Rows rows) {
         this.rows = rows;
     }
 

@@ -1,4 +1,4 @@
-package io.ringkv.node.core.execution.write;
+package io.ringkv.node.core.execution.background;
 
 import io.ringkv.model.message.KeyEvents;
 import io.ringkv.node.core.execution.buffer.Audience;
