@@ -2,8 +2,6 @@ package io.ringkv.protocol.record;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Locale;
-
 /**
  * Identifies one write of one client, so that a retry is recognised (rules I1 to I3). {@code HELLO} issues the session:
  * its creation time in milliseconds, and a random part. The time is compared only with a slot's session floor, the
@@ -15,15 +13,16 @@ public record RequestId(long sessionCreatedMs, long sessionRandom, long number) 
 
     /** Parses the text form; returns null for any other text. */
     public static @Nullable RequestId parse(String text) {
-        String[] parts = text.split("-", -1);
-        if (parts.length != 3) {
+        int first = text.indexOf('-');
+        int last = text.lastIndexOf('-');
+        if (first == last) {
             return null;
         }
         try {
-            long created = Long.parseLong(parts[0]);
-            long number = Long.parseLong(parts[2]);
-            long random = Long.parseUnsignedLong(parts[1].toLowerCase(Locale.ROOT), 16);
-            return created < 0 || number < 0 ? null : new RequestId(created, random, number);
+            long created = Long.parseLong(text, 0, first, 10);
+            long random = Long.parseUnsignedLong(text, first + 1, last, 16);
+            long number = Long.parseLong(text, last + 1, text.length(), 10);
+            return new RequestId(created, random, number);
         } catch (NumberFormatException e) {
             return null;
         }
