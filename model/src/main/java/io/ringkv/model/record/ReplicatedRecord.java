@@ -25,7 +25,7 @@ import java.util.Objects;
  *     replies
  * @param replacedBytes the length of the replaced row, so that the replica can track its stored bytes; {@link #UNKNOWN_LENGTH}
  *     if there is none, or the sender has not read it
- * @param replies a block of {@link CachedReply}, for the reply cache; only the last record of an operation has any
+ * @param replies a block of {@link CachedReply}, for the reply cache; only an operation's last record and its empty notes have any
  * @param delta a {@link RowDelta} against the replaced row, which is sent instead of the row. A record that was received
  *     with a delta has no row until it is {@linkplain #resolve resolved}.
  */

@@ -32,8 +32,9 @@ final class EntrySender {
 
     /** Sends the records of one slot. */
     void send(List<Item> part) {
-        for (Follower follower : part.get(0).role.followers()) {
-            sendAlone(follower, part);
+        List<Follower> followers = part.get(0).role.followers();
+        for (int i = 0; i < followers.size(); i++) {
+            sendAlone(followers.get(i), part);
         }
     }
 
@@ -48,13 +49,13 @@ final class EntrySender {
                     && entry.role().rules().isEnabled(Rule.S1)
                     && tryMakeRoom(follower, bytes)) {
                 stream(follower.peer(), items, true);
-                follower.peer().endOperation(frame.lastEntriesFor(follower, parts));
+                follower.peer().endOperation(frame.lastPartsFor(follower, parts));
                 continue;
             }
             for (int start = 0; start < items.size(); start = entry.endOfPart(start)) {
                 sendAlone(
                         items.get(start).role.followers().get(i),
-                        items.subList(start, entry.endOfPart(start)));
+                        entry.items(start, entry.endOfPart(start)));
             }
         }
     }

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The records of one operation, which each store gets all or none of. It has a <em>part</em> for each slot, and slots with followers must
+ * The records of one operation, which each store gets all or none of. A <em>part</em> is a series of records of one slot. Slots with followers must
  * be in the consistency group if there are several. Adding a record takes a log position, so the entry must be appended.
  */
 public final class LogEntry implements ReplyCache.Replicated {
@@ -80,6 +80,10 @@ public final class LogEntry implements ReplyCache.Replicated {
 
     List<Item> items() {
         return items;
+    }
+
+    List<Item> items(int start, int end) {
+        return end - start == items.size() ? items : items.subList(start, end);
     }
 
     /** Returns the index after the part that starts at this one. */

@@ -163,7 +163,7 @@ public final class SlotLog {
             long sequence = items.get(end - 1).record.row().sequence();
             GroupRole group = role.group();
             if (group == null) {
-                sender.send(items.subList(start, end));
+                sender.send(entry.items(start, end));
                 writtenThisTurn.add(new LocalWrite(role, sequence));
             } else {
                 group.state().advance(end - start);

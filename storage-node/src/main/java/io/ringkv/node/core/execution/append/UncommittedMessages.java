@@ -123,14 +123,14 @@ public final class UncommittedMessages implements Audience {
         return !fits;
     }
 
-    /** Adds the notification for the write that was appended last. */
+    /** Adds the notification for the write that has taken the slot's last log position. */
     void addEvent(PrimaryRole role, char eventClass, String event, Key key) {
         OperationMessages messages = new OperationMessages(this, role.slotNumber());
         messages.addEvent(eventClass, event, key.bytes());
         add(role, messages.all(), null);
     }
 
-    /** Adds the messages of the operation that was appended last, after those about expired and new keys. */
+    /** Adds the messages of the operation that has taken the slot's last log position, after those about expired and new keys. */
     public void addAll(
             Operation operation,
             PrimaryRole role,
@@ -147,7 +147,7 @@ public final class UncommittedMessages implements Audience {
     }
 
     /**
-     * Adds the messages of the write that was appended last.
+     * Adds the messages of the write that has taken the slot's last log position.
      *
      * @param script the operation whose reply must wait until the messages are delivered; null for none
      */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record OperationLimits(
         NodeBounds bounds,
+        StringLimits strings,
         int format,
         long memoryBytes,
         WorkingMemory memory,
@@ -38,6 +39,7 @@ public record OperationLimits(
                 EVENT_LOOP_MEMORY_BYTES + (long) EVENT_LOOP_VALUES * bounds.eventLoopValueBytes();
         return new OperationLimits(
                 bounds,
+                bounds.strings(),
                 format,
                 EVENT_LOOP_MEMORY_BYTES,
                 WorkingMemory.onEventLoop(allBytes, reservation),
@@ -46,11 +48,8 @@ public record OperationLimits(
 
     public static OperationLimits inBackground(
             NodeBounds bounds, int format, WorkingMemory memory) {
-        return new OperationLimits(bounds, format, bounds.commandBytes(), memory, true);
-    }
-
-    public StringLimits strings() {
-        return bounds.strings();
+        return new OperationLimits(
+                bounds, bounds.strings(), format, bounds.commandBytes(), memory, true);
     }
 
     /** This is 256, and less with the tiny pages of tests, so that their small collections take several turns too. */

@@ -158,7 +158,9 @@ public final class ReadConfirmation {
         // an unknown outcome.
         long silenceNanosMax = timing.peerSilenceNanos() * 3 / 2;
         int up = role.inOwnReplicaSet() ? 1 : 0;
-        for (Follower follower : level == Level.ALL ? role.followers() : role.anyFollowers()) {
+        List<Follower> followers = level == Level.ALL ? role.followers() : role.anyFollowers();
+        for (int i = 0; i < followers.size(); i++) {
+            Follower follower = followers.get(i);
             Peer peer = follower.peer();
             // Level one waits for no replica, so these peers must have confirmed the term recently
             // (rule E5).

@@ -190,8 +190,10 @@ public final class WriteAdmission {
     /** Whether a replica of the slot exceeds its size limit, despite any eviction. */
     private boolean isOverLimit(PrimaryRole role) {
         boolean over = capacity.rejectsPutsAt(capacity.overLimit());
-        for (Follower follower : role.anyFollowers()) {
-            over |= capacity.rejectsPutsAt(follower.peer().storeOverLimit().reported());
+        List<Follower> followers = role.anyFollowers();
+        for (int i = 0; i < followers.size(); i++) {
+            over |= capacity.rejectsPutsAt(
+                    followers.get(i).peer().storeOverLimit().reported());
         }
         return over || role.group() != null && needsExhaustedReplica(role);
     }

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The log entries that one turn appends to the slots of the consistency group. A replica's acknowledgement of some of them changes one
+ * The parts of log entries that one turn appends to the slots of the consistency group. A replica's acknowledgement of some of them changes one
  * table of the group, and touches only the roles in which a reply waits.
  */
 public final class GroupFrame {
@@ -31,7 +31,7 @@ public final class GroupFrame {
         return roles.size();
     }
 
-    /** Adds the entry that ends at this sequence. */
+    /** Adds the part that ends at this sequence. */
     public void add(PrimaryRole role, long sequence) {
         int size = size();
         if (size == slots.length) {
@@ -43,17 +43,17 @@ public final class GroupFrame {
         roles.add(role);
     }
 
-    /** Records that this node itself has all entries. */
+    /** Records that this node itself has all parts. */
     public void storedLocally() {
         raise(roles.get(0).selfIndex(), 0, size());
     }
 
     /**
-     * Returns what counts a replica's acknowledgement of the entries that were added last.
+     * Returns what counts a replica's acknowledgement of the parts that were added last.
      *
      * @param follower the replica in any slot of the group
      */
-    public Peer.StreamEntry lastEntriesFor(Follower follower, int count) {
+    public Peer.StreamEntry lastPartsFor(Follower follower, int count) {
         int to = size();
         return streamPosition -> acknowledged(follower, streamPosition, to - count, to);
     }

@@ -313,7 +313,8 @@ public final class PrimaryRole extends WriteQuorum {
     public boolean followersKeepUp(long backlogBytesMax) {
         int slow = 0;
         int fast = 1;
-        for (Follower follower : anyFollowers()) {
+        for (int i = 0; i < followers.size(); i++) {
+            Follower follower = followers.get(i);
             boolean isDraining = follower.peer().isDraining();
             if (follower.isVoter() && (follower.receivesRecords() || isDraining)) {
                 boolean isSlow = isDraining || follower.peer().inFlightBytes() > backlogBytesMax;

@@ -36,7 +36,6 @@ import io.ringkv.protocol.view.ConsistencyGroup;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -128,7 +127,7 @@ public final class ReplicaStream implements StatsSource {
         for (int i = 0; i < records.size(); ) {
             ReplicatedRecord first = records.get(i);
             int end = rules.isEnabled(Rule.G1) ? endOfOperation(records, i) : i + 1;
-            if (!tryApply(from, records.subList(i, end))) {
+            if (!tryApply(from, resolveAll(records, i, end))) {
                 group.refused(from, first.slot(), first.term());
                 refusals.add(refuse(first.slot(), first.term(), from.nextPosition() + i));
             }
@@ -150,15 +149,14 @@ public final class ReplicaStream implements StatsSource {
         }
         List<ReplicatedRecord> records = ReplicatedRecord.decodeAll(block);
         for (int i = 0; i < records.size(); ) {
-            List<ReplicatedRecord> received = records.subList(i, endOfOperation(records, i));
-            Resolved operation = resolveAll(received);
+            Resolved operation = resolveAll(records, i, endOfOperation(records, i));
             if (operation == null
                     || !continuesSlots(operation)
                     || !capacity.hasSpaceFor(operation.bytes)) {
                 break;
             }
             applyAll(operation, true);
-            i += received.size();
+            i += operation.records.length;
         }
         state.recent().add(before, state.position(), block);
     }
@@ -193,11 +191,12 @@ public final class ReplicaStream implements StatsSource {
     }
 
     /** Applies all records of one operation, or none. That is decided before the first one is applied (rule G1). */
-    private boolean tryApply(InboundPeer from, List<ReplicatedRecord> received) {
-        Resolved operation = resolveAll(received);
-        int slot = received.get(0).slot();
-        if (operation == null
-                || !group.accepts(slot, operation.spansSlots)
+    private boolean tryApply(InboundPeer from, @Nullable Resolved operation) {
+        if (operation == null) {
+            return false;
+        }
+        int slot = operation.records[0].slot();
+        if (!group.accepts(slot, operation.spansSlots)
                 || !accepts(from, operation.records[0], operation.bytes)) {
             return false;
         }
@@ -217,24 +216,27 @@ public final class ReplicaStream implements StatsSource {
             boolean hasDeltas,
             boolean spansSlots) {}
 
-    private @Nullable Resolved resolveAll(List<ReplicatedRecord> received) {
-        ReplicatedRecord[] records = new ReplicatedRecord[received.size()];
+    private @Nullable Resolved resolveAll(List<ReplicatedRecord> received, int start, int end) {
+        ReplicatedRecord[] records = new ReplicatedRecord[end - start];
         Key[] keys = new Key[records.length];
-        Arrays.setAll(keys, i -> new Key(received.get(i).slot(), received.get(i).key()));
+        for (int i = 0; i < records.length; i++) {
+            records[i] = received.get(start + i);
+            keys[i] = new Key(records[i].slot(), records[i].key());
+        }
         long bytes = 0;
         boolean hasDeltas = false;
         boolean spansSlots = false;
         for (int i = 0; i < records.length; i++) {
             if (i % PREFETCHED_RECORDS == 0) {
-                prefetchBases(received, keys, i);
+                prefetchBases(records, keys, i);
             }
-            ReplicatedRecord record = resolve(received.get(i), keys[i]);
+            hasDeltas |= records[i].delta() != null;
+            ReplicatedRecord record = resolve(records[i], keys[i]);
             if (record == null) {
                 return null;
             }
             records[i] = record;
             bytes += permanentBytes(record);
-            hasDeltas |= received.get(i).delta() != null;
             spansSlots |= record.slot() != records[0].slot();
             if (i > 0 && !canFollow(records[i - 1], record)) {
                 throw new IllegalArgumentException(
@@ -245,10 +247,10 @@ public final class ReplicaStream implements StatsSource {
     }
 
     /** Prefetches the rows to which the next deltas apply. */
-    private void prefetchBases(List<ReplicatedRecord> records, Key[] keys, int from) {
+    private void prefetchBases(ReplicatedRecord[] records, Key[] keys, int from) {
         int count = 0;
         for (int i = from; i < Math.min(keys.length, from + PREFETCHED_RECORDS); i++) {
-            if (records.get(i).delta() != null) {
+            if (records[i].delta() != null) {
                 bases[count++] = keys[i];
                 prefetchSink += rows.prefetchDeltas(keys[i]);
             }

@@ -109,7 +109,9 @@ public final class AppliedRecord {
     }
 
     private static long digestChange(Key key, ReplicatedRecord record) {
-        return SlotDigest.of(key, record.row().version()) - SlotDigest.of(key, record.previous());
+        Row row = record.row();
+        return SlotDigest.of(key, row.term(), row.sequence())
+                - SlotDigest.of(key, record.previous());
     }
 
     /**

@@ -23,11 +23,13 @@ public final class SlotDigest {
 
     /** Returns the contribution of a key at a version; 0 if it has no version. */
     public static long of(Key key, Version version) {
-        return version.isNone()
+        return of(key, version.term(), version.sequence());
+    }
+
+    static long of(Key key, long term, long sequence) {
+        return term == 0 && sequence == 0
                 ? 0
-                : mix(key.hash()
-                        ^ mix(version.term())
-                        ^ Long.rotateLeft(mix(version.sequence()), 17));
+                : mix(key.hash() ^ mix(term) ^ Long.rotateLeft(mix(sequence), 17));
     }
 
     /** Returns the contribution of a request-id row. It covers the whole row, which has no checksum of its own. */

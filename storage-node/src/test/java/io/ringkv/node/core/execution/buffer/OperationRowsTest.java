@@ -43,12 +43,15 @@ class OperationRowsTest {
     @EnumSource(names = {"PUT", "DELETE", "APPEND"})
     void it_does_not_retain_the_values_of_replaced_rows(Verb verb) {
         Version old = new Version(1, 1);
+        NodeBounds bounds =
+                NodeBounds.of(Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 256 << 20);
         OperationRows rows = new OperationRows(
                 key -> Row.put(SLOT, key.bytes(), old, null, new byte[VALUE_BYTES]),
                 new SlotLogPosition(SLOT, 1, 1, Version.NONE, Rules.ALL),
                 1,
                 new OperationLimits(
-                        NodeBounds.of(Limits.DEFAULT.withValueBytesMax(2 * VALUE_BYTES), 256 << 20),
+                        bounds,
+                        bounds.strings(),
                         Formats.CURRENT,
                         VALUE_BYTES,
                         WorkingMemory.onEventLoop(Long.MAX_VALUE, null),
