@@ -128,13 +128,18 @@ public final class Moves {
         // An open group moves as a whole, whatever the limits.
         SlotSet together =
                 metadata.view().group().isOpen() ? metadata.view().groupSlots() : SlotSet.NONE;
+        SlotSet withoutTransfer = SlotSet.of(others).without(together);
         SlotSet current = limiter.select(
-                SlotSet.of(withTransfer).without(together),
-                SlotSet.of(others).without(together),
-                metadata.view(),
-                placed(),
-                node -> nodeStates.of(node).unhealthyReason == null,
-                node -> !nodeStates.of(node).isUnhealthy());
+                        SlotSet.of(withTransfer).without(together),
+                        withoutTransfer,
+                        metadata.view(),
+                        placed(),
+                        node -> nodeStates.of(node).unhealthyReason == null,
+                        node -> !nodeStates.of(node).isUnhealthy())
+                .union(
+                        metadata.target().colocation().isColocated()
+                                ? withoutTransfer
+                                : SlotSet.NONE);
         toStart.forEach((replicaSet, slots) -> {
             SlotSet ready = SlotSet.of(slots);
             SlotSet selected = ready.intersection(

@@ -1,5 +1,6 @@
 package io.ringkv.node.core.replication.move;
 
+import io.ringkv.hashing.Slots;
 import io.ringkv.model.cluster.Majority;
 import io.ringkv.model.cluster.SlotTerms;
 import io.ringkv.node.core.cluster.coordinator.CoordinatorLink;
@@ -73,15 +74,29 @@ public final class Promotion implements PlannedTermSwitch.SwitchPolicy {
         if (promotesGroup) {
             return group;
         }
-        List<PrimaryRole> candidates = primaryRoles.all().stream()
+        List<PrimaryRole> ready = primaryRoles.all().stream()
                 .filter(role -> role.group() == null && isCandidate(role))
-                .limit(Math.min(batchSize, throttle.batchSize(BATCH_SLOTS)))
                 .toList();
+        if (ready.stream().allMatch(this::onlyJoinsLog)) {
+            return ready;
+        }
+        List<PrimaryRole> candidates = ready.subList(
+                0, Math.min(ready.size(), Math.min(batchSize, throttle.batchSize(BATCH_SLOTS))));
         // The next batch grows even if these slots turn out to be busy, so that other slots are not
         // starved.
-        batchSize =
-                candidates.isEmpty() ? batchSize : Math.min(BATCH_GROWTH * batchSize, BATCH_SLOTS);
+        batchSize = Math.min(BATCH_GROWTH * batchSize, BATCH_SLOTS);
         return candidates;
+    }
+
+    /**
+     * Whether the slot gets the replica set of the transaction log, and has those replicas already. That colocates it, and a transaction
+     * would wait for every batch that has one of its slots.
+     */
+    private boolean onlyJoinsLog(PrimaryRole role) {
+        Assignment log = views.view().assignment(Slots.TRANSACTION_LOG);
+        return log != null
+                && role.assignment().next().equals(log.voters())
+                && role.assignment().learners().isEmpty();
     }
 
     private boolean isCandidate(PrimaryRole role) {
