@@ -38,7 +38,6 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
 
     private static final Logger LOG = LoggerFactory.getLogger("io.ringkv.transport");
     private static final int OUT_BYTES_MIN = 512;
-    private static final int OUT_BYTES_MAX = 8 << 10;
 
     /** Netty grows a large buffer in fixed steps, so one buffer for the whole turn would take quadratic time. */
     private static final int FULL_BUFFER_BYTES = 1 << 20;
@@ -155,7 +154,7 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
             out = null;
         }
         if (bytes == null) {
-            bytes = to.alloc().ioBuffer(expectedBytes);
+            bytes = owner.outputBuffers().take(to, expectedBytes);
             out = bytes;
         }
         scheduleFlush();
@@ -230,9 +229,9 @@ public abstract class Connection extends ChannelInboundHandlerAdapter implements
         if (!closing) {
             if (bytes != null) {
                 flushedBytes += bytes.readableBytes();
-                expectedBytes =
-                        Math.max(OUT_BYTES_MIN, Math.min(OUT_BYTES_MAX, bytes.readableBytes()));
-                ChannelFuture unused = to.writeAndFlush(bytes, to.voidPromise());
+                expectedBytes = Math.max(
+                        OUT_BYTES_MIN, Math.min(OutputBuffers.BYTES_MAX, bytes.readableBytes()));
+                owner.outputBuffers().send(to, this, bytes);
             }
             flushed();
             return;

@@ -25,6 +25,7 @@ public final class ConnectionTable implements ClientNetwork {
     private final Dialer dialer;
     private final Limits nodeLimits;
     private final LongObjectMap<Connection> byId = new LongObjectHashMap<>();
+    private final OutputBuffers outputBuffers = new OutputBuffers();
     private Consumer<Connection> removalListener = connection -> {};
     private LongConsumer incompleteReplies = bytes -> {};
     private long nextId = 1;
@@ -38,6 +39,10 @@ public final class ConnectionTable implements ClientNetwork {
 
     Turns turns() {
         return turns;
+    }
+
+    OutputBuffers outputBuffers() {
+        return outputBuffers;
     }
 
     /** Returns the limits for what a server sends. */
@@ -134,5 +139,6 @@ public final class ConnectionTable implements ClientNetwork {
     /** Frees the remaining resources after the loop has stopped. */
     void close() {
         dialer.close();
+        outputBuffers.close();
     }
 }
