@@ -34,14 +34,18 @@ public final class CommandCounts {
     private Counters last = new Counters();
 
     void record(String name, long tookNanos, boolean failed) {
+        record(name, tookNanos, failed, 1);
+    }
+
+    void record(String name, long tookNanos, boolean failed, int times) {
         if (!name.equals(lastName)) {
             lastName = name;
             last = byName.computeIfAbsent(name, any -> new Counters());
         }
         Counters counters = last;
-        counters.buckets[RequestCounts.bucketOf(tookNanos)]++;
-        counters.nanos += tookNanos;
-        counters.failed += failed ? 1 : 0;
+        counters.buckets[RequestCounts.bucketOf(tookNanos)] += times;
+        counters.nanos += times * tookNanos;
+        counters.failed += failed ? times : 0;
     }
 
     /** Returns an item for each command that was used. */

@@ -4,7 +4,9 @@ import io.ringkv.protocol.AnyRequest;
 import io.ringkv.protocol.Option;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.session.ClientState;
 import io.ringkv.redis.session.CommandObserver;
 
@@ -111,9 +113,22 @@ public final class CommandTimes implements CommandObserver {
     }
 
     @Override
+    public void ended(ClientState client, RunAction run) {
+        int times = run.hasOneName() && !log.isSlow(tookNanos) ? run.parts().size() : 1;
+        for (int i = 0; i < run.parts().size(); i += times) {
+            ended(client, ((CommandAction) run.parts().get(i)).args(), List.of(), false, times);
+        }
+    }
+
+    @Override
     public void ended(ClientState client, Args command, List<Args> queued, boolean failed) {
+        ended(client, command, queued, failed, 1);
+    }
+
+    private void ended(
+            ClientState client, Args command, List<Args> queued, boolean failed, int times) {
         if (!hasLeft) {
-            counts.record(command.name(), tookNanos, failed);
+            counts.record(command.name(), tookNanos, failed, times);
             for (int i = 0; i < queued.size(); i++) {
                 counts.record(queued.get(i).name(), tookNanos / queued.size(), false);
             }
@@ -127,7 +142,8 @@ public final class CommandTimes implements CommandObserver {
                     .forEach(each ->
                             log.add(SlowRequest.of(client, each, tookNanos, status, trace)));
         }
-        if (--commandsLeft <= 0) {
+        commandsLeft -= times;
+        if (commandsLeft <= 0) {
             commandsLeft = 0;
             tookNanos = 0;
             trace = null;

@@ -84,19 +84,17 @@ public final class RequestCounts {
         }
     }
 
-    /** Consecutive parts with the same name and outcome share one lookup. */
     private void recordRun(RunAction run, Reply reply, long tookNanos) {
         List<Action> parts = run.parts();
         boolean haveOneOutcome = reply.block() != null && reply.field(RunAction.STATUSES) == null;
-        for (int first = 0, end; first < parts.size(); first = end) {
-            String name = nameOf(parts.get(first));
-            end = first + 1;
-            while (haveOneOutcome
-                    && end < parts.size()
-                    && nameOf(parts.get(end)).equals(name)) {
-                end++;
-            }
-            record(named(name), run.replyTo(first, reply), !run.hasVerbs(), tookNanos, end - first);
+        int times = haveOneOutcome && run.hasOneName() ? parts.size() : 1;
+        for (int i = 0; i < parts.size(); i += times) {
+            record(
+                    named(nameOf(parts.get(i))),
+                    run.replyTo(i, reply),
+                    !run.hasVerbs(),
+                    tookNanos,
+                    times);
         }
     }
 

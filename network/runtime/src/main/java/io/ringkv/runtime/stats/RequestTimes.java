@@ -168,10 +168,11 @@ public final class RequestTimes {
 
     private void countAsCommands(AnyRequest request, Reply reply, long took) {
         if (request instanceof DataRequest onKeys && onKeys.action() instanceof RunAction run) {
-            for (int i = 0; i < run.parts().size(); i++) {
+            int times = reply.block() != null && run.hasOneName() ? run.parts().size() : 1;
+            for (int i = 0; i < run.parts().size(); i += times) {
                 boolean failed = reply.block() == null && run.replyTo(i, reply).isError();
                 commandCounts.record(
-                        VERB_NAMES.get(run.parts().get(i).verb().ordinal()), took, failed);
+                        VERB_NAMES.get(run.parts().get(i).verb().ordinal()), took, failed, times);
             }
             return;
         }

@@ -15,6 +15,8 @@ import io.ringkv.redis.RespCodec;
 import io.ringkv.redis.session.ClientState;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,7 +26,8 @@ class CommandTimesTest {
     private static final long SLOW_NANOS = Duration.ofMinutes(5).toNanos();
 
     private final SlowLog log = new SlowLog(Duration.ofMinutes(1));
-    private final CommandTimes times = new CommandTimes(log, new CommandCounts());
+    private final CommandCounts counts = new CommandCounts();
+    private final CommandTimes times = new CommandTimes(log, counts);
     private final ClientState client = new ClientState(1, "10.0.0.7:4711", false);
     private final RespCodec codec =
             new RespCodec(client, Login.ofServer(), Limits.DEFAULT, any -> true, () -> 0);
@@ -59,6 +62,26 @@ class CommandTimesTest {
             assertThat(entry.words()).startsWith("INFO");
             assertThat(entry.longField("took-us", 0)).isEqualTo(SLOW_NANOS / 1_000);
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GET, false, get=3", "GET, true, get=3", "TTL, false, get=2 ttl=1"})
+    void each_command_of_a_run_is_counted_and_logged(String last, boolean isSlow, String expected) {
+        client.database(1);
+        client.useRuns(() -> 16);
+        send("GET a\r\nGET b\r\n" + last + " c\r\n");
+        assertThat(requests).isOne();
+        Reply output =
+                Reply.ok().withBlock("$-1\r\n".repeat(3).getBytes(StandardCharsets.US_ASCII));
+
+        times.finished(0, isSlow ? SLOW_NANOS : 1);
+        times.writing(0, output);
+        codec.write(output, Unpooled.buffer());
+
+        assertThat(counts.reply().items())
+                .extracting(item -> item.word(0) + "=" + item.field("calls"))
+                .containsExactly(expected.split(" "));
+        assertThat(logged()).hasSize(isSlow ? 3 : 0);
     }
 
     @Test

@@ -44,6 +44,7 @@ public final class RunAction implements Action {
     private final long wordCount;
     private final long bytes;
     private final int writeCount;
+    private final boolean hasOneName;
 
     /** @param parts either commands with keys, or verbs of which no two write the same key. The list must not change any more */
     public RunAction(List<Action> parts, int database) {
@@ -53,6 +54,7 @@ public final class RunAction implements Action {
         long words = 0;
         long size = 0;
         int writes = 0;
+        boolean isSame = true;
         for (int i = 0; i < parts.size(); i++) {
             Action part = parts.get(i);
             if (part.keyCount() == 1) {
@@ -63,10 +65,21 @@ public final class RunAction implements Action {
             words += part.wordCount();
             size += part.bytesAsPart();
             writes += part.writes() ? 1 : 0;
+            isSame &= kindOf(part).equals(kindOf(parts.get(0)));
         }
         wordCount = words;
         bytes = size;
         writeCount = writes;
+        hasOneName = isSame;
+    }
+
+    private static Object kindOf(Action part) {
+        return part instanceof CommandAction command ? command.args().command() : part.verb();
+    }
+
+    /** Whether all parts are the same command or verb, so that statistics need not visit each. */
+    public boolean hasOneName() {
+        return hasOneName;
     }
 
     public DataRequest toRequest() {

@@ -12,6 +12,7 @@ import io.ringkv.protocol.Request;
 import io.ringkv.redis.clients.Tracking;
 import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.state.AclLog;
 import io.ringkv.redis.state.CommandMonitor;
 import io.ringkv.redis.state.ServerState;
@@ -199,6 +200,12 @@ public final class ClientState {
     void ended(Args command, List<Args> queued, boolean failed) {
         if (observer != null) {
             observer.ended(this, command, queued, failed);
+        }
+    }
+
+    void ended(RunAction run) {
+        if (observer != null) {
+            observer.ended(this, run);
         }
     }
 

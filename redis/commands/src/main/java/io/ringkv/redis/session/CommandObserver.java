@@ -1,6 +1,7 @@
 package io.ringkv.redis.session;
 
 import io.ringkv.redis.command.Args;
+import io.ringkv.redis.request.RunAction;
 
 import java.util.List;
 
@@ -12,4 +13,7 @@ public interface CommandObserver {
      * @param queued the commands that an {@code EXEC} has executed
      */
     void ended(ClientState client, Args command, List<Args> queued, boolean failed);
+
+    /** Takes all commands of a run that was not split. */
+    void ended(ClientState client, RunAction run);
 }

@@ -3,7 +3,6 @@ package io.ringkv.redis.session;
 import io.netty.buffer.ByteBuf;
 import io.ringkv.protocol.Reply;
 import io.ringkv.redis.command.Args;
-import io.ringkv.redis.request.CommandAction;
 import io.ringkv.redis.request.DataRequest;
 import io.ringkv.redis.request.RunAction;
 import io.ringkv.redis.wire.RespWriter;
@@ -111,8 +110,8 @@ final class PendingReplies {
         if (ended.command != null) {
             client.ended(ended.command, ended.queued, ended.failed);
         }
-        for (int i = 0; ended.run != null && i < ended.run.parts().size(); i++) {
-            client.ended(((CommandAction) ended.run.parts().get(i)).args(), List.of(), false);
+        if (ended.run != null) {
+            client.ended(ended.run);
         }
     }
 
