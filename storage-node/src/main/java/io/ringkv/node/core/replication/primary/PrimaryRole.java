@@ -1,6 +1,7 @@
 package io.ringkv.node.core.replication.primary;
 
 import io.ringkv.model.record.Row;
+import io.ringkv.node.core.cluster.peer.Peer;
 import io.ringkv.node.core.config.InvariantViolation;
 import io.ringkv.node.core.config.Rules;
 import io.ringkv.node.core.request.pending.OperationReplies;
@@ -311,13 +312,27 @@ public final class PrimaryRole extends WriteQuorum {
 
     /** Returns false if so many followers have a backlog above the limit that the others do not form a majority. */
     public boolean followersKeepUp(long backlogBytesMax) {
+        List<Follower> withSamePeers = anyFollowers();
+        for (int i = 0; i < withSamePeers.size(); i++) {
+            if (isSlow(withSamePeers.get(i).peer(), backlogBytesMax)) {
+                return majorityKeepsUp(backlogBytesMax);
+            }
+        }
+        return true;
+    }
+
+    private static boolean isSlow(Peer peer, long backlogBytesMax) {
+        return peer.isDraining() || peer.inFlightBytes() > backlogBytesMax;
+    }
+
+    private boolean majorityKeepsUp(long backlogBytesMax) {
         int slow = 0;
         int fast = 1;
         for (int i = 0; i < followers.size(); i++) {
             Follower follower = followers.get(i);
-            boolean isDraining = follower.peer().isDraining();
-            if (follower.isVoter() && (follower.receivesRecords() || isDraining)) {
-                boolean isSlow = isDraining || follower.peer().inFlightBytes() > backlogBytesMax;
+            if (follower.isVoter()
+                    && (follower.receivesRecords() || follower.peer().isDraining())) {
+                boolean isSlow = isSlow(follower.peer(), backlogBytesMax);
                 slow += isSlow ? 1 : 0;
                 fast += isSlow ? 0 : 1;
             }
