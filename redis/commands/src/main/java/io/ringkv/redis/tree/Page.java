@@ -23,6 +23,9 @@ import java.util.List;
 public final class Page implements PageContent {
     static final byte[] EMPTY = {};
 
+    private static final int CACHE_LINE_BYTES = 64;
+    private static final int PREFETCHED_BYTES_MAX = 1_280;
+    private static final int PREFETCHED_ENTRIES_MAX = 128;
     private static final int SPARE_BYTES = 64;
     private static final int SPARE_ENTRIES = 4;
 
@@ -52,6 +55,10 @@ public final class Page implements PageContent {
     private int[] offsets;
 
     private int size;
+
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetchSink;
 
     /** In an inner page, the number of elements below each entry; null until they are needed after a change. */
     private int @Nullable [] counts;
@@ -343,6 +350,9 @@ public final class Page implements PageContent {
         boolean isLeaf = isLeaf();
         int low = isLeaf ? 0 : 1;
         int high = size;
+        if (level <= 1) {
+            prefetchForSearch();
+        }
         long prefix =
                 Bytes.getLong(key.length < Long.BYTES ? Arrays.copyOf(key, Long.BYTES) : key, 0);
         while (low < high) {
@@ -355,6 +365,28 @@ public final class Page implements PageContent {
             }
         }
         return isLeaf ? low : low - 1;
+    }
+
+    /** Each step of a binary search would wait for cache misses of its own, whereas these overlap. */
+    private void prefetchForSearch() {
+        int read = offsets[size];
+        for (int i = 0;
+                i < Math.min(size, PREFETCHED_ENTRIES_MAX);
+                i += CACHE_LINE_BYTES / Integer.BYTES) {
+            read += offsets[i];
+        }
+        for (int at = 0;
+                at < Math.min(bytes.length, PREFETCHED_BYTES_MAX);
+                at += CACHE_LINE_BYTES) {
+            read += bytes[at];
+        }
+        prefetchSink = read;
+    }
+
+    /** Loads what writing this page needs first, of itself and of the version that it replaces. */
+    void prefetchForWrite() {
+        Page replaced = origin == null ? null : origin.current();
+        prefetchSink = length() + (replaced == null ? 0 : replaced.length() + replaced.bytes[0]);
     }
 
     void insert(int index, byte[] key, byte[] value) {

@@ -187,6 +187,7 @@ public final class PageBuffer {
         if (changed.isEmpty() && freed.isEmpty() && freedSubtrees.isEmpty()) {
             return;
         }
+        changed.forEach(Page::prefetchForWrite);
         table = new PageTable();
         for (Page page = changed.poll(); page != null; page = changed.poll()) {
             if (page.isChanged) {

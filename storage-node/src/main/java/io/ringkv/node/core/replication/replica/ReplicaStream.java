@@ -263,6 +263,10 @@ public final class ReplicaStream implements StatsSource {
 
     private void applyAll(Resolved operation, boolean advancesGroup) {
         for (int i = 0; i < operation.records.length; i++) {
+            if (i % PREFETCHED_RECORDS == 0 && operation.records.length > 4 * PREFETCHED_RECORDS) {
+                // The rows of a long operation have displaced what was loaded to resolve it.
+                prefetchBases(operation.records, operation.keys, i);
+            }
             apply(operation.records[i], operation.keys[i]);
         }
         if (advancesGroup) {

@@ -97,6 +97,9 @@ final class RowCache {
     /** A row that is read in a block of at least this age moves to the newest block. */
     private int oldAge;
 
+    /** The size of the row that was found last. The rows of a pipeline are mostly alike, and each line that is prefetched takes time. */
+    private int expectedBytes = SMALL_ROW_BYTES;
+
     private long regrowAt = Long.MIN_VALUE;
     private boolean mayGrow = true;
 
@@ -176,14 +179,16 @@ final class RowCache {
         for (int i = 0; i < count; i++) {
             positions[i] = probablePosition(keys[i].hash());
         }
-        int last = blockBytes - 1;
+
         for (int i = 0; i < count; i++) {
             if (positions[i] >= 0) {
                 byte[] block = blocks[positions[i] / blockBytes];
                 int at = positions[i] % blockBytes;
+                int last = Math.min(at + expectedBytes, blockBytes) - 1;
                 read += block[at]
                         + block[Math.min(at + CACHE_LINE_BYTES, last)]
-                        + block[Math.min(at + 2 * CACHE_LINE_BYTES, last)];
+                        + block[Math.min(at + 2 * CACHE_LINE_BYTES, last)]
+                        + block[Math.min(at + 3 * CACHE_LINE_BYTES, last)];
             }
         }
         prefetchSink += (int) read;
@@ -501,6 +506,7 @@ final class RowCache {
         int at = position % blockBytes;
         int length = key.bytes().length;
         int from = at + HEADER_BYTES;
+        expectedBytes = sizeOf(block, at);
         return keyLength(block, at) == length
                 && Arrays.equals(block, from, from + length, key.bytes(), 0, length);
     }
