@@ -7,6 +7,7 @@ import io.ringkv.coordinator.core.metadata.CoordinatorConfig;
 import io.ringkv.coordinator.core.metadata.LogEntry;
 import io.ringkv.coordinator.core.status.ViewChanges;
 import io.ringkv.coordinator.port.LogEvents;
+import io.ringkv.coordinator.port.LogGroup;
 import io.ringkv.coordinator.port.MetadataLog;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.model.actor.Network;
@@ -137,9 +138,11 @@ public final class CoordinatorCore implements Actor, LogEvents {
         parts.now = at;
         parts.pauseDetector.onEvent(at);
         parts.connectionOwners.forEach(owner -> owner.tick(at));
-        parts.group.tick(parts.now);
-        parts.members.tick();
-        Coordinator leader = parts.group.remoteLeader();
+        // Asking the log takes longer than all the rest of a follower's tick.
+        LogGroup group = parts.log.group();
+        parts.group.tick(parts.now, group);
+        parts.members.tick(group);
+        Coordinator leader = group.remoteLeader();
         if (leader != null) {
             parts.detector.follows(leader.id());
         }

@@ -55,6 +55,7 @@ import java.util.function.Consumer;
 final class CoordinatorParts {
     final CoordinatorConfig config;
     final Network network;
+    final MetadataLog log;
     final Consumer<String> journal;
     final Metadata metadata = new Metadata();
     final NodeStates nodeStates = new NodeStates();
@@ -96,6 +97,7 @@ final class CoordinatorParts {
             Consumer<String> journal) {
         this.config = config;
         this.network = network;
+        this.log = log;
         this.journal = journal;
         this.handshakes = new CoordinatorHandshakes(config, network, metadata, log);
         this.group = new CoordinatorGroup(metadata, log::group, handshakes::cluster);

@@ -119,7 +119,7 @@ final class RatisMembers {
     private static Coordinator coordinator(RaftPeer peer) {
         String address = peer.getClientAddress() == null ? ":0" : peer.getClientAddress();
         int colon = address.lastIndexOf(':');
-        String host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
+        String host = address.substring(0, colon).replace("[", "").replace("]", "");
         return new Coordinator(id(peer), host, Integer.parseInt(address.substring(colon + 1)));
     }
 

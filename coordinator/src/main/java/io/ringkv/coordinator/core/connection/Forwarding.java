@@ -162,8 +162,11 @@ public final class Forwarding implements ConnectionOwner {
     /** Fails the requests that have timed out. Later replies to them are ignored. */
     @Override
     public void tick(long now) {
+        if (leaderConnection < 0) {
+            return;
+        }
         Coordinator leader = group.get().remoteLeader();
-        if (leaderConnection >= 0 && (leader == null || !leader.address().equals(leaderAddress))) {
+        if (leader == null || !leader.address().equals(leaderAddress)) {
             closeConnection();
         }
         for (Map.Entry<String, ForwardedRequest> entry : new ArrayList<>(inFlight.entrySet())) {

@@ -44,16 +44,11 @@ public final class CoordinatorGroup {
         leaderLastSeenAt = now;
     }
 
-    public void tick(long now) {
-        if (group.get().hasLeader()) {
+    public void tick(long now, LogGroup current) {
+        if (current.hasLeader()) {
             leaderLastSeenAt = now;
             hasSeenLeader = true;
         }
-    }
-
-    /** Returns null if this coordinator leads, or knows no leader. */
-    public @Nullable Coordinator remoteLeader() {
-        return group.get().remoteLeader();
     }
 
     /** Whether the group has had no leader for longer than an election takes. */

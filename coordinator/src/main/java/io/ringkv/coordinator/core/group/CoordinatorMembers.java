@@ -57,8 +57,7 @@ public final class CoordinatorMembers {
     }
 
     /** Records the addresses of the coordinators while there is a leader, when the member list is reliable. */
-    public void tick() {
-        LogGroup group = log.group();
+    public void tick(LogGroup group) {
         if (group.hasLeader()) {
             group.members().forEach(one -> lastAddresses.put(one.id(), one));
         }
