@@ -6,6 +6,7 @@ import io.ringkv.protocol.record.Version;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -125,9 +126,11 @@ public record ReplicatedRecord(
         return delta == null && newDelta == null ? this : with(row, newDelta);
     }
 
-    /** Returns this record with the result of applying its delta; null if that is not an intact row. */
-    public @Nullable ReplicatedRecord resolve(Row replaced) {
-        byte[] bytes = RowDelta.apply(replaced.bytes(), Objects.requireNonNull(delta));
+    /** Returns this record with the result of applying its delta; null if the row has another version, or the result is not intact. */
+    public @Nullable ReplicatedRecord resolve(ByteBuffer replaced) {
+        byte[] bytes = Row.hasVersion(replaced, previous)
+                ? RowDelta.apply(replaced, Objects.requireNonNull(delta))
+                : null;
         Row resolved = bytes == null ? UNRESOLVED : Row.of(bytes);
         return resolved.intactFor(slot, key) ? with(resolved, delta) : null;
     }
@@ -226,14 +229,7 @@ public record ReplicatedRecord(
 
     /** Decodes the records of a block. Throws IllegalArgumentException if an operation is incomplete. */
     public static List<ReplicatedRecord> decodeAll(byte[] block) {
-        List<ReplicatedRecord> all = new ArrayList<>();
-        Reader reader = new Reader(block);
-        for (boolean joined = false; joined || reader.hasNext(); ) {
-            ReplicatedRecord next = reader.next();
-            all.add(next);
-            joined = next.joined;
-        }
-        return all;
+        return new Reader(block).nextOperations(Integer.MAX_VALUE);
     }
 
     /** Reads the records of a block sequentially. Throws IllegalArgumentException if the block is truncated. */
@@ -247,6 +243,17 @@ public record ReplicatedRecord(
 
         public boolean hasNext() {
             return at < block.length;
+        }
+
+        /** Reads whole operations, until they have this many records or the block ends. */
+        public List<ReplicatedRecord> nextOperations(int recordsMin) {
+            List<ReplicatedRecord> records = new ArrayList<>();
+            for (boolean joined = false; joined || hasNext() && records.size() < recordsMin; ) {
+                ReplicatedRecord next = next();
+                records.add(next);
+                joined = next.joined;
+            }
+            return records;
         }
 
         public ReplicatedRecord next() {

@@ -283,6 +283,12 @@ public final class Row {
         return new Version(term(), sequence());
     }
 
+    /** Whether the row between the position and the limit of a buffer has this version. */
+    public static boolean hasVersion(ByteBuffer row, Version version) {
+        return row.getLong(row.position()) == version.term()
+                && row.getLong(row.position() + Long.BYTES) == version.sequence();
+    }
+
     /** Returns the term of {@link #version}. */
     public long term() {
         return Bytes.getLong(bytes, 0);

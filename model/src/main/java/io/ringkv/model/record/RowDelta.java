@@ -4,6 +4,7 @@ import io.ringkv.protocol.record.Bytes;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -88,6 +89,11 @@ public final class RowDelta {
 
     /** Returns the new row; null if the delta is malformed, or refers to bytes that the old row does not have. */
     public static byte @Nullable [] apply(byte[] before, byte[] delta) {
+        return apply(ByteBuffer.wrap(before), delta);
+    }
+
+    /** Like {@link #apply(byte[], byte[])}, for a row between the position and the limit of a heap buffer. */
+    public static byte @Nullable [] apply(ByteBuffer before, byte[] delta) {
         if (delta.length < Short.BYTES) {
             return null;
         }
@@ -99,12 +105,17 @@ public final class RowDelta {
             int copied = Bytes.getShort(delta, at + 2);
             int added = Bytes.getShort(delta, at + 4);
             at += STEP_BYTES;
-            if (from + copied > before.length
+            if (from + copied > before.remaining()
                     || at + added > delta.length
                     || end + copied + added > after.length) {
                 return null;
             }
-            System.arraycopy(before, from, after, end, copied);
+            System.arraycopy(
+                    before.array(),
+                    before.arrayOffset() + before.position() + from,
+                    after,
+                    end,
+                    copied);
             System.arraycopy(delta, at, after, end + copied, added);
             end += copied + added;
             at += added;

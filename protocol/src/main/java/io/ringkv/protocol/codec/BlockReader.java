@@ -98,7 +98,7 @@ public final class BlockReader {
             return true;
         }
         int grown = Math.max(
-                needed, Math.max(INITIAL_CAPACITY, (int) Math.min(length, 2L * block.length)));
+                needed, Math.max(INITIAL_CAPACITY, (int) Math.min(length, 4L * block.length)));
         int size = needed == length ? length : Math.min(length, grown);
         // A block that has arrived completely is passed on immediately, so it is not charged to the
         // budget.

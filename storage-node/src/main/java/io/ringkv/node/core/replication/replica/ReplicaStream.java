@@ -35,6 +35,7 @@ import io.ringkv.protocol.view.ConsistencyGroup;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -117,13 +118,24 @@ public final class ReplicaStream implements StatsSource {
             return;
         }
         List<Item> refusals = new ArrayList<>(0);
-        List<ReplicatedRecord> records = ReplicatedRecord.decodeAll(request.requiredValue());
-        if (records.size() != request.longOption(Option.COUNT, -1)) {
+        ReplicatedRecord.Reader reader = new ReplicatedRecord.Reader(request.requiredValue());
+        Version before = group.state().position();
+        long start = from.nextPosition();
+        // The decoded records of a long message would have left the CPU cache before they are
+        // applied.
+        while (reader.hasNext()) {
+            receive(from, reader.nextOperations(PREFETCHED_RECORDS), refusals);
+        }
+        if (from.nextPosition() - start != request.longOption(Option.COUNT, -1)) {
             throw new IllegalArgumentException(
                     "the number of records in a REPLICATE message does not match its --count");
         }
+        group.state().recent().add(before, group.state().position(), request.requiredValue());
+        acknowledge(from, sequence, refusals);
+    }
+
+    private void receive(InboundPeer from, List<ReplicatedRecord> records, List<Item> refusals) {
         prefetch(records);
-        Version before = group.state().position();
         for (int i = 0; i < records.size(); ) {
             ReplicatedRecord first = records.get(i);
             int end = rules.isEnabled(Rule.G1) ? endOfOperation(records, i) : i + 1;
@@ -133,9 +145,7 @@ public final class ReplicaStream implements StatsSource {
             }
             i = end;
         }
-        group.state().recent().add(before, group.state().position(), request.requiredValue());
         from.advance(records.size());
-        acknowledge(from, sequence, refusals);
     }
 
     /**
@@ -291,10 +301,8 @@ public final class ReplicaStream implements StatsSource {
         if (record.delta() == null) {
             return record;
         }
-        Row base = rows.findBase(key);
-        return base != null && base.version().equals(record.previous())
-                ? record.resolve(base)
-                : null;
+        ByteBuffer base = rows.findBase(key);
+        return base == null ? null : record.resolve(base);
     }
 
     private void apply(ReplicatedRecord record, Key key) {

@@ -10,6 +10,7 @@ import io.ringkv.protocol.record.Bytes;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -151,6 +152,22 @@ final class RowCache {
         return row;
     }
 
+    /** For a row that is about to be replaced. Returns its bytes without copying them, so they are valid only until the cache is used again. */
+    @Nullable
+    ByteBuffer view(Key key) {
+        int bucket = bucketOf(key);
+        if (bucket < 0) {
+            return null;
+        }
+        int position = position(index[bucket]);
+        byte[] block = blocks[position / blockBytes];
+        int at = position % blockBytes;
+        return isStub(block, at)
+                ? null
+                : ByteBuffer.wrap(
+                        block, at + HEADER_BYTES + key.bytes().length, rowLength(block, at));
+    }
+
     /** For a row that is about to be replaced; see {@link Row#withoutValue}. */
     @Nullable
     Row findWithoutValue(Key key) {
@@ -179,7 +196,6 @@ final class RowCache {
         for (int i = 0; i < count; i++) {
             positions[i] = probablePosition(keys[i].hash());
         }
-
         for (int i = 0; i < count; i++) {
             if (positions[i] >= 0) {
                 byte[] block = blocks[positions[i] / blockBytes];

@@ -21,6 +21,7 @@ import io.ringkv.redis.tree.Page;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -329,13 +330,20 @@ public final class Rows {
         return row.isPage() || row.holdsCollection();
     }
 
-    /** Returns the row that a replicated delta applies to; null if the key has none that is intact. */
-    public @Nullable Row findBase(Key key) {
+    /** Returns the row that a replicated delta applies to, which is valid until the next call; null if the key has none that is intact. */
+    public @Nullable ByteBuffer findBase(Key key) {
+        ByteBuffer cached = cache.view(key);
+        if (cached != null) {
+            return cached;
+        }
         Row recent = inMemory(key);
-        byte[] stored = recent == null ? inStore(key) : null;
+        if (recent != null) {
+            return ByteBuffer.wrap(recent.bytes());
+        }
+        byte[] stored = inStore(key);
         return stored != null && Row.of(stored).intactFor(key.slot(), key.bytes())
-                ? Row.of(stored)
-                : recent;
+                ? ByteBuffer.wrap(stored)
+                : null;
     }
 
     /** Writes a row that has a delta. Replicas cache it too, as the base of the next one. */
