@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Finds a constant by its wire name in the bytes of a line, in any case and without creating a string. Names are
@@ -16,7 +17,7 @@ final class NameTable<E> {
     private final List<List<Entry<E>>> byLength = new ArrayList<>();
 
     void add(String name, E constant) {
-        byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);
+        byte[] bytes = name.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
         while (byLength.size() <= bytes.length) {
             byLength.add(new ArrayList<>());
         }
@@ -40,7 +41,7 @@ final class NameTable<E> {
 
     private static boolean matches(byte[] name, byte[] line, int from) {
         for (int i = 0; i < name.length; i++) {
-            if (lower(name[i]) != lower(line[from + i])) {
+            if (name[i] != lower(line[from + i])) {
                 return false;
             }
         }

@@ -27,6 +27,7 @@ public enum OptionKind {
     /** The value of {@link #TYPE} that selects all types. */
     public static final String ANY_TYPE = "any";
 
+    private static final String[] UNITS = {"ms", "s", "m", "h"};
     private static final long[] UNIT_NANOS = {
         1_000_000L, 1_000_000_000L, 60_000_000_000L, 3_600_000_000_000L
     };
@@ -74,7 +75,7 @@ public enum OptionKind {
         long number = 0;
         for (int i = from; i < to; i++) {
             int digit = text.charAt(i) - '0';
-            if (digit < 0 || digit > 9 || number > (Long.MAX_VALUE - digit) / 10) {
+            if (digit < 0 || digit > 9 || number > Long.MAX_VALUE / 10 || number * 10 + digit < 0) {
                 return -1;
             }
             number = number * 10 + digit;
@@ -84,25 +85,15 @@ public enum OptionKind {
 
     /** Returns a duration in nanoseconds, or -1 if it has no unit or does not fit a long. */
     static long nanos(String text) {
-        int digits = 0;
-        while (digits < text.length() && text.charAt(digits) >= '0' && text.charAt(digits) <= '9') {
-            digits++;
+        for (int unit = 0; unit < UNITS.length; unit++) {
+            if (text.endsWith(UNITS[unit])) {
+                long number = number(text, 0, text.length() - UNITS[unit].length());
+                return number < 0 || number > Long.MAX_VALUE / UNIT_NANOS[unit]
+                        ? -1
+                        : number * UNIT_NANOS[unit];
+            }
         }
-        int unit = unit(text.substring(digits));
-        long number = number(text, 0, digits);
-        return unit < 0 || number < 0 || number > Long.MAX_VALUE / UNIT_NANOS[unit]
-                ? -1
-                : number * UNIT_NANOS[unit];
-    }
-
-    private static int unit(String unit) {
-        return switch (unit) {
-            case "ms" -> 0;
-            case "s" -> 1;
-            case "m" -> 2;
-            case "h" -> 3;
-            default -> -1;
-        };
+        return -1;
     }
 
     private static boolean isVersion(String text) {

@@ -2,25 +2,37 @@ package io.ringkv.protocol;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Arrays;
+import java.util.Objects;
 
 /**
  * The options of one request with their values, as given. Immutable. Most requests have none and share {@link #NONE}.
- * The others have so few that searching an array costs less than a map.
+ * The others have so few that a linked list, from the last to the first, costs less than a map.
  */
 final class Options {
-    static final Options NONE = new Options(new Option[0], new String[0], 0);
+    static final Options NONE = new Options();
 
-    private final Option[] options;
-    private final @Nullable String[] values;
+    private final @Nullable Option last;
+    private final @Nullable String lastValue;
+    private final Options earlier;
+    private final int size;
 
     /** Has the {@linkplain #bitOf bit} of each option, so that few lookups of absent ones need a search. */
     private final long filter;
 
-    private Options(Option[] options, @Nullable String[] values, long filter) {
-        this.options = options;
-        this.values = values;
-        this.filter = filter;
+    private Options() {
+        last = null;
+        lastValue = null;
+        earlier = this;
+        size = 0;
+        filter = 0;
+    }
+
+    private Options(Options earlier, Option last, @Nullable String lastValue) {
+        this.last = last;
+        this.lastValue = lastValue;
+        this.earlier = earlier;
+        size = earlier.size + 1;
+        filter = earlier.filter | bitOf(last);
     }
 
     private static long bitOf(Option option) {
@@ -28,72 +40,76 @@ final class Options {
     }
 
     int size() {
-        return options.length;
+        return size;
     }
 
     Option option(int i) {
-        return options[i];
+        Options prefix = this;
+        while (prefix.size > i + 1) {
+            prefix = prefix.earlier;
+        }
+        return prefix.last();
     }
 
-    int indexOf(Option option) {
-        for (int i = 0; (filter & bitOf(option)) != 0 && i < options.length; i++) {
-            if (options[i] == option) {
-                return i;
+    private Option last() {
+        return Objects.requireNonNull(last);
+    }
+
+    /** Returns the options up to this one; none if it is absent. */
+    private Options upTo(Option option) {
+        for (Options prefix = this; (prefix.filter & bitOf(option)) != 0; prefix = prefix.earlier) {
+            if (prefix.last == option) {
+                return prefix;
             }
         }
-        return -1;
+        return NONE;
+    }
+
+    boolean has(Option option) {
+        return upTo(option).size > 0;
     }
 
     @Nullable
     String get(Option option) {
-        int i = indexOf(option);
-        return i < 0 ? null : values[i];
+        return upTo(option).lastValue;
     }
 
+    /** An option that is present keeps its place. */
     Options with(Option option, @Nullable String value) {
-        int i = indexOf(option);
-        int length = i < 0 ? options.length + 1 : options.length;
-        // Unless it is inlined, Arrays.copyOf allocates such arrays by reflection.
-        Option[] names = new Option[length];
-        @Nullable String[] changed = new String[length];
-        for (int j = 0; j < options.length; j++) {
-            names[j] = options[j];
-            changed[j] = values[j];
+        if (!has(option)) {
+            return new Options(this, option, value);
         }
-        names[i < 0 ? length - 1 : i] = option;
-        changed[i < 0 ? length - 1 : i] = value;
-        return new Options(names, changed, filter | bitOf(option));
+        return last == option
+                ? new Options(earlier, option, value)
+                : new Options(earlier.with(option, value), last(), lastValue);
     }
 
     Options without(Option option) {
-        Options rest = NONE;
-        for (int i = 0; i < options.length; i++) {
-            rest = options[i] == option ? rest : rest.with(options[i], values[i]);
+        if (!has(option)) {
+            return this;
         }
-        return rest;
+        return last == option ? earlier : new Options(earlier.without(option), last(), lastValue);
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Options that
-                && Arrays.equals(options, that.options)
-                && Arrays.equals(values, that.values);
+                && last == that.last
+                && Objects.equals(lastValue, that.lastValue)
+                && (size == 0 || earlier.equals(that.earlier));
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(values);
+        return Objects.hash(filter, lastValue);
     }
 
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < options.length; i++) {
-            text.append(' ').append(options[i]);
-            if (values[i] != null) {
-                text.append('=').append(options[i].secret() ? "***" : values[i]);
-            }
+        if (last == null) {
+            return "";
         }
-        return text.toString();
+        return earlier + " " + last
+                + (lastValue == null ? "" : "=" + (last.secret() ? "***" : lastValue));
     }
 }

@@ -245,7 +245,7 @@ public final class Request implements AnyRequest {
 
     /** Whether the option is present, with or without a value. */
     public boolean has(Option option) {
-        return options.indexOf(option) >= 0;
+        return options.has(option);
     }
 
     /** Returns the option's value as given, or null if the option is absent or has none. */
@@ -447,15 +447,21 @@ public final class Request implements AnyRequest {
         }
 
         private Builder put(Option option, @Nullable String text) {
-            if (!verb.supports(option)) {
-                throw new IllegalArgumentException(verb + " does not accept " + option);
-            }
-            if (!option.kind().accepts(text)) {
+            if (!tryOption(option, text)) {
                 throw new IllegalArgumentException(
                         option + " " + option.kind().expectation() + ", not " + text);
             }
-            options = options.with(option, text);
             return this;
+        }
+
+        /** Like {@link #option(Option, String)}, but returns false if the value is invalid. It is null for none. */
+        public boolean tryOption(Option option, @Nullable String text) {
+            if (!verb.supports(option)) {
+                throw new IllegalArgumentException(verb + " does not accept " + option);
+            }
+            boolean isValid = option.kind().accepts(text);
+            options = isValid ? options.with(option, text) : options;
+            return isValid;
         }
     }
 }

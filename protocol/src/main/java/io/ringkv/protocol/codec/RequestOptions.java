@@ -117,21 +117,11 @@ final class RequestOptions {
         if (!seen.add(option)) {
             return Reply.error(SYNTAX, option + " is given twice. Send it once");
         }
-        if (!option.kind().accepts(value)) {
-            return Reply.error(
-                    SYNTAX,
-                    option + " " + option.kind().expectation() + correctionHint(option, value));
-        }
-        put(request, option, value);
-        return null;
-    }
-
-    private static void put(Request.Builder request, Option option, @Nullable String value) {
-        if (value == null) {
-            request.option(option);
-        } else {
-            request.option(option, value);
-        }
+        return request.tryOption(option, value)
+                ? null
+                : Reply.error(
+                        SYNTAX,
+                        option + " " + option.kind().expectation() + correctionHint(option, value));
     }
 
     private static String correctionHint(Option option, @Nullable String value) {

@@ -103,15 +103,15 @@ final class WordWriter {
 
     /** Writes the value of an option or a field; unquoted unless it is empty, has a space, or starts with a quote. */
     static void value(ByteBuf out, String text) {
-        byte[] word = text.getBytes(StandardCharsets.UTF_8);
-        boolean bare = word.length > 0 && word[0] != '"';
-        for (int i = 0; bare && i < word.length; i++) {
-            bare = isPlain(word[i]) && word[i] != ' ';
+        boolean bare = !text.isEmpty() && text.charAt(0) != '"';
+        for (int i = 0; bare && i < text.length(); i++) {
+            char c = text.charAt(i);
+            bare = c > 0x7F || isPlain((byte) c) && c != ' ';
         }
         if (bare) {
-            out.writeBytes(word);
+            ByteBufUtil.writeUtf8(out, text);
         } else {
-            quoted(out, word);
+            quoted(out, text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
