@@ -418,11 +418,16 @@ public final class Tree {
                             index,
                             page,
                             edge,
-                            level == 0 ? leafBytes : pages.pageBytes())) {
+                            level == 0 ? leafBytes : innerBytesMax(edge))) {
                 return;
             }
         }
         rebalanceRoot(edge);
+    }
+
+    /** Scattered writes share more of their inner pages if those are large, whereas each write to a queue copies the same ones. */
+    private int innerBytesMax(int edge) {
+        return (edge == 0 ? 2 : 1) * pages.pageBytes();
     }
 
     /** Links a changed page into its parent, in pieces if it is too large. Returns whether the parent has changed. */
