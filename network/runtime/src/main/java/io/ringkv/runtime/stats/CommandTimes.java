@@ -114,10 +114,14 @@ public final class CommandTimes implements CommandObserver {
 
     @Override
     public void ended(ClientState client, RunAction run) {
-        int times = run.hasOneName() && !log.isSlow(tookNanos) ? run.parts().size() : 1;
-        for (int i = 0; i < run.parts().size(); i += times) {
-            ended(client, ((CommandAction) run.parts().get(i)).args(), List.of(), false, times);
-        }
+        run.countParts(
+                !log.isSlow(tookNanos),
+                (i, times) -> ended(
+                        client,
+                        ((CommandAction) run.parts().get(i)).args(),
+                        List.of(),
+                        false,
+                        times));
     }
 
     @Override

@@ -85,17 +85,15 @@ public final class RequestCounts {
     }
 
     private void recordRun(RunAction run, Reply reply, long tookNanos) {
-        List<Action> parts = run.parts();
         boolean haveOneOutcome = reply.block() != null && reply.field(RunAction.STATUSES) == null;
-        int times = haveOneOutcome && run.hasOneName() ? parts.size() : 1;
-        for (int i = 0; i < parts.size(); i += times) {
-            record(
-                    named(nameOf(parts.get(i))),
-                    run.replyTo(i, reply),
-                    !run.hasVerbs(),
-                    tookNanos,
-                    times);
-        }
+        run.countParts(
+                haveOneOutcome,
+                (i, times) -> record(
+                        named(nameOf(run.parts().get(i))),
+                        run.replyTo(i, reply),
+                        !run.hasVerbs(),
+                        tookNanos,
+                        times));
     }
 
     private static String nameOf(Action part) {

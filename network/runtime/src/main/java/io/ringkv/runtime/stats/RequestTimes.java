@@ -168,12 +168,14 @@ public final class RequestTimes {
 
     private void countAsCommands(AnyRequest request, Reply reply, long took) {
         if (request instanceof DataRequest onKeys && onKeys.action() instanceof RunAction run) {
-            int times = reply.block() != null && run.hasOneName() ? run.parts().size() : 1;
-            for (int i = 0; i < run.parts().size(); i += times) {
-                boolean failed = reply.block() == null && run.replyTo(i, reply).isError();
-                commandCounts.record(
-                        VERB_NAMES.get(run.parts().get(i).verb().ordinal()), took, failed, times);
-            }
+            boolean hasSucceeded = reply.block() != null;
+            run.countParts(
+                    hasSucceeded,
+                    (i, times) -> commandCounts.record(
+                            VERB_NAMES.get(run.parts().get(i).verb().ordinal()),
+                            took,
+                            !hasSucceeded && run.replyTo(i, reply).isError(),
+                            times));
             return;
         }
         Invocation command = request.invocation();

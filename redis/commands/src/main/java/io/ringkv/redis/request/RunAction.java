@@ -77,9 +77,18 @@ public final class RunAction implements Action {
         return part instanceof CommandAction command ? command.args().command() : part.verb();
     }
 
-    /** Whether all parts are the same command or verb, so that statistics need not visit each. */
-    public boolean hasOneName() {
-        return hasOneName;
+    /** See {@link RunAction#countParts}. */
+    @FunctionalInterface
+    public interface PartCounter {
+        void count(int index, int times);
+    }
+
+    /** Passes each part to statistics, or only the first one if all have the same name and the same outcome. */
+    public void countParts(boolean haveOneOutcome, PartCounter counter) {
+        int times = haveOneOutcome && hasOneName ? parts.size() : 1;
+        for (int i = 0; i < parts.size(); i += times) {
+            counter.count(i, times);
+        }
     }
 
     public DataRequest toRequest() {
