@@ -35,11 +35,7 @@ public final class Args implements Invocation {
         this.command = command;
         this.words = words;
         this.keys = command.keysIn(words);
-        long sum = 0;
-        for (int i = 0; i < words.size(); i++) {
-            sum += words.get(i).length;
-        }
-        this.size = sum;
+        this.size = sizeFrom(0);
         this.writes = command.has(Flag.WRITE) || command.has(Flag.MAY_REPLICATE);
     }
 
@@ -83,6 +79,15 @@ public final class Args implements Invocation {
     /** Returns the arguments from this one on. */
     public List<byte[]> from(int i) {
         return words.subList(i, words.size());
+    }
+
+    /** Returns the total length of the arguments from this one on. */
+    public long sizeFrom(int first) {
+        long sum = 0;
+        for (int i = first; i < words.size(); i++) {
+            sum += words.get(i).length;
+        }
+        return sum;
     }
 
     /** Applies an action to the arguments from this one on, and counts those for which it returns true. */
@@ -147,9 +152,7 @@ public final class Args implements Invocation {
 
     /** Whether an argument is this option, given in lower case, and at least this many arguments follow it. */
     public boolean is(int i, String option, int followers) {
-        return i + followers < words.size()
-                && words.get(i).length == option.length()
-                && option(i).equals(option);
+        return i + followers < words.size() && CommandTable.isName(words.get(i), option, 0);
     }
 
     /** Parses the number of a database. */

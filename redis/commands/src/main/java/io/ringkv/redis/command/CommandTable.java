@@ -46,7 +46,7 @@ public final class CommandTable {
         for (Command found = buckets[bucket]; found != null; found = buckets[bucket]) {
             if (endings[bucket] == ending
                     && found.name().length() == name.length
-                    && (name.length <= Long.BYTES || isNamed(found, 0, name))) {
+                    && (name.length <= Long.BYTES || isName(name, found.name(), 0))) {
                 break;
             }
             bucket = (bucket + 1) & mask;
@@ -62,8 +62,8 @@ public final class CommandTable {
         return ending;
     }
 
-    private static boolean isNamed(Command command, int from, byte[] word) {
-        String name = command.name();
+    /** Whether a word in any case is the rest of a name in lower case. */
+    static boolean isName(byte[] word, String name, int from) {
         boolean same = name.length() - from == word.length;
         for (int i = 0; same && i < word.length; i++) {
             same = name.charAt(from + i) == lower(word[i]);
@@ -103,7 +103,7 @@ public final class CommandTable {
             return command;
         }
         for (Command subcommand : command.subcommands()) {
-            if (isNamed(subcommand, command.name().length() + 1, words.get(1))) {
+            if (isName(words.get(1), subcommand.name(), command.name().length() + 1)) {
                 return subcommand;
             }
         }

@@ -24,6 +24,7 @@ import io.ringkv.redis.wire.RespException;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The commands that run Lua scripts and manage the script cache. */
@@ -88,7 +89,7 @@ public final class ScriptCommands {
             throw new RespException("ERR Number of keys can't be negative");
         }
         List<byte[]> keys = call.args().keys();
-        List<byte[]> arguments = call.args().words().subList(3 + keys.size(), call.count());
+        List<byte[]> arguments = new ArrayList<>(call.args().from(3 + keys.size()));
         call.sendScript(
                 keys.isEmpty() ? NO_KEY : keys.get(0),
                 new ScriptCall(bySha1, new ScriptSource(script), keys, arguments, function));

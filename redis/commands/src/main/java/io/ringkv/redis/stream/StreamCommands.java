@@ -111,8 +111,7 @@ public final class StreamCommands {
             throw new RespException("ERR The ID specified in XADD must be greater than 0-0");
         }
         // An entry is stored in one row, as a field of a hash is with its value.
-        if (args.from(at + 1).stream().mapToLong(word -> word.length + 1L).sum()
-                > 2L * keys.valueBytesMax()) {
+        if (args.sizeFrom(at + 1) + fields > 2L * keys.valueBytesMax()) {
             throw new RespException("ERR Elements are too large to be stored");
         }
         StreamValue stream = keys.openStream(args.bytes(1));

@@ -105,7 +105,7 @@ public final class KeyCommands {
     }
 
     private static void exists(Args args, Keyspace keys, RespWriter out) {
-        out.integer(args.keys().stream().filter(keys::exists).count());
+        out.integer(args.countFrom(1, keys::exists));
     }
 
     private static void type(Args args, Keyspace keys, RespWriter out) {

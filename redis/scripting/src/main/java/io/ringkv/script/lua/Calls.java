@@ -60,9 +60,7 @@ final class Calls {
     }
 
     void leave(Frame frame) {
-        if (frame.code.inner.length > 0) {
-            frame.close(0);
-        }
+        frame.close(0);
         machine.setFrame(frame.caller);
     }
 }

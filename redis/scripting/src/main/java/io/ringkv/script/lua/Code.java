@@ -23,7 +23,9 @@ final class Code {
     final int[] lines;
     final Object[] constants;
     final Code[] inner;
-    final Upvaldesc[] upvalues;
+    /** For each upvalue, a register of the enclosing function, or else the complement of the index of one of its upvalues. */
+    final int[] captures;
+
     final int parameters;
     final boolean isVararg;
     /** Whether the register after the parameters gets a table of the other arguments. In Lua 5.1, using "..." leaves it nil. */
@@ -35,6 +37,7 @@ final class Code {
     /** The last marking pass of {@link Memory} that visited this code. */
     int markedInPass;
 
+    private final Upvaldesc[] upvalues;
     private final LocVars[] locals;
 
     Code(Prototype compiled, String source, String chunk) {
@@ -43,6 +46,9 @@ final class Code {
         instructions = compiled.code;
         lines = compiled.lineinfo;
         upvalues = compiled.upvalues;
+        captures = Arrays.stream(upvalues)
+                .mapToInt(each -> each.instack ? each.idx : ~each.idx)
+                .toArray();
         locals = compiled.locvars;
         isVararg = compiled.is_vararg != 0;
         // SourceInput has added that parameter to each vararg function but the main one.

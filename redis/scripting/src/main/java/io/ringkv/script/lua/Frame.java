@@ -7,6 +7,7 @@ import java.util.Arrays;
 /** The stack frame of a running Lua function. */
 final class Frame {
     private static final Object[] NONE = {};
+    private static final @Nullable Upvalue[] NO_UPVALUES = {};
 
     final Closure function;
     final Code code;
@@ -24,7 +25,8 @@ final class Frame {
     /** The number of frames that tail calls have replaced with this one. */
     int tailCalls;
 
-    private @Nullable Upvalue openUpvalues;
+    /** By register; empty until an inner function captures a variable. */
+    private @Nullable Upvalue[] openUpvalues = NO_UPVALUES;
 
     Frame(Closure function, Object[] arguments, @Nullable Frame caller, boolean calledByLibrary) {
         this.function = function;
@@ -84,30 +86,25 @@ final class Frame {
     }
 
     Upvalue upvalue(int register) {
-        for (Upvalue each = openUpvalues; each != null; each = each.next) {
-            if (each.register() == register) {
-                return each;
-            }
+        if (openUpvalues.length == 0) {
+            openUpvalues = new Upvalue[code.registers];
         }
-        Upvalue created = new Upvalue(this, register, openUpvalues);
-        openUpvalues = created;
-        return created;
+        Upvalue open = openUpvalues[register];
+        if (open == null) {
+            open = new Upvalue(this, register);
+            openUpvalues[register] = open;
+        }
+        return open;
     }
 
     /** Closes the upvalues of all registers from {@code first} upwards. */
     void close(int first) {
-        Upvalue stillOpen = null;
-        Upvalue each = openUpvalues;
-        while (each != null) {
-            Upvalue rest = each.next;
-            if (each.register() >= first) {
-                each.close();
-            } else {
-                each.next = stillOpen;
-                stillOpen = each;
+        for (int register = first; register < openUpvalues.length; register++) {
+            Upvalue open = openUpvalues[register];
+            if (open != null) {
+                open.close();
+                openUpvalues[register] = null;
             }
-            each = rest;
         }
-        openUpvalues = stillOpen;
     }
 }

@@ -3,7 +3,6 @@ package io.ringkv.script.lua;
 import static io.ringkv.script.lua.Nil.NIL;
 
 import org.luaj.vm2.Lua;
-import org.luaj.vm2.Upvaldesc;
 
 import java.util.Arrays;
 
@@ -222,13 +221,13 @@ final class Interpreter {
     }
 
     private Closure closure(Frame frame, Code code) {
-        Upvaldesc[] descriptors = code.upvalues;
-        machine.memory().charge(Memory.size(descriptors.length));
-        Upvalue[] upvalues = new Upvalue[descriptors.length];
+        int[] captures = code.captures;
+        machine.memory().charge(Memory.size(captures.length));
+        Upvalue[] upvalues = new Upvalue[captures.length];
         for (int i = 0; i < upvalues.length; i++) {
-            upvalues[i] = descriptors[i].instack
-                    ? frame.upvalue(descriptors[i].idx)
-                    : frame.function.upvalues[descriptors[i].idx];
+            upvalues[i] = captures[i] >= 0
+                    ? frame.upvalue(captures[i])
+                    : frame.function.upvalues[~captures[i]];
         }
         return new Closure(machine.memory().nextId(), code, upvalues);
     }

@@ -10,26 +10,18 @@ final class Upvalue {
     private @Nullable Frame frame;
     private final int register;
     private Object value = Nil.NIL;
-    /** The next open upvalue of the same frame. */
-    @Nullable
-    Upvalue next;
 
     /** Set by each assignment, for {@link HeapCopy}. */
     boolean hasChanged;
 
-    Upvalue(Frame frame, int register, @Nullable Upvalue next) {
+    Upvalue(Frame frame, int register) {
         this.frame = frame;
         this.register = register;
-        this.next = next;
     }
 
     Upvalue(Object value) {
         this.value = value;
         this.register = -1;
-    }
-
-    int register() {
-        return register;
     }
 
     Object get() {

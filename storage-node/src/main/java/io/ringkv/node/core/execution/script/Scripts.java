@@ -91,7 +91,7 @@ public final class Scripts {
                             () -> isLibrary
                                     ? engine().compileLibrary(source, budget::isExhausted)
                                     : engine().compile(source, budget::isExhausted));
-            cache(source, known);
+            cache(shared, known);
         }
         return known;
     }
@@ -116,15 +116,15 @@ public final class Scripts {
 
     /** Caches a script that another engine has compiled and no longer uses. */
     void adopt(Script script) {
-        byte[] source = script.source();
-        if (!compiled.containsKey(new ScriptSource(source))) {
+        ScriptSource source = new ScriptSource(script.source());
+        if (!compiled.containsKey(source)) {
             cache(source, engine().adopt(script));
         }
     }
 
-    private void cache(byte[] source, Script script) {
-        compiled.put(new ScriptSource(source), script);
-        cacheMemory.add(bytesOf(source));
+    private void cache(ScriptSource source, Script script) {
+        compiled.put(source, script);
+        cacheMemory.add(bytesOf(source.bytes()));
         shrinkCache();
     }
 
