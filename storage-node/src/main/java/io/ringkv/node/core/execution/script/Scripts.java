@@ -107,9 +107,10 @@ public final class Scripts {
             Script taken = source == null || compiled.containsKey(source)
                     ? null
                     : idle.compiled.remove(source);
-            if (taken != null) {
-                idle.cacheMemory.release(bytesOf(taken.source()));
-                adopt(taken);
+            if (source != null && taken != null) {
+                idle.cacheMemory.release(bytesOf(source.bytes()));
+                // Under an equal copy, each lookup would compare the whole text.
+                cache(source, engine().adopt(taken));
             }
         }
     }
