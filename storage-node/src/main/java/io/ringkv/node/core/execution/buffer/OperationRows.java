@@ -68,6 +68,9 @@ public final class OperationRows {
         /** Whether its writes have changed at most the expiry of its row. */
         boolean keepsValue;
 
+        /** Whether its only write records that fields have expired. */
+        boolean isOnlyMarked;
+
         Entry(Key key, @Nullable Row before) {
             this.key = key;
             this.before = before;
@@ -353,6 +356,7 @@ public final class OperationRows {
                 && position.rules().isEnabled(Rule.G6)) {
             StoredValue hash = StoredValue.of(withValue(entry, row));
             write(entry, hash.withFieldsExpiredThrough(nowMs), row.expiryMs());
+            entry.isOnlyMarked = true;
         }
         return entry;
     }
@@ -489,6 +493,7 @@ public final class OperationRows {
         bytesProduced += row.bytes().length;
         entry.current = row;
         entry.keepsValue = false;
+        entry.isOnlyMarked = false;
         if (isFirstWrite && length(entry.before) > ENTRY_BYTES) {
             // Drop the old value, because a few keys with large values would exhaust the memory.
             entry.before = Objects.requireNonNull(entry.before).withoutValue();
@@ -520,6 +525,20 @@ public final class OperationRows {
         }
         // A pattern of SORT can produce any key.
         return PageKeys.isReserved(key) ? null : live(entry(key));
+    }
+
+    /**
+     * Returns a hash that has been found, with the version that a verb may report. The record of its expired fields has no final
+     * version yet: a later write of the operation takes its place, and a read appends it anew.
+     */
+    Row withReportedVersion(byte[] key, Row hash) {
+        Entry entry = entry(key);
+        if (!entry.isOnlyMarked) {
+            return hash;
+        }
+        Version stored = Objects.requireNonNull(entry.before).version();
+        return Row.withValue(
+                position.slot(), key, stored, null, hash.expiryMs(), StoredValue.of(hash));
     }
 
     /** Passes on the written and the stored keys that have this prefix, in order, until the action returns false. */

@@ -21,14 +21,14 @@ public final class VerbExecutor {
 
     public static Reply execute(VerbAction request, OperationStore store) {
         boolean returnsValue = request.verb() == Verb.GET || request.options().returnsOldValue();
-        Row row = returnsValue ? store.find(request.key()) : null;
+        Row row = returnsValue ? find(store, request.key(), true) : null;
         try {
             byte[] paged = row != null && row.holdsPagedString()
                     ? new Keyspace(store).get(request.key())
                     : null;
             Reply reply = request.writes()
                     ? write(request, store, new Keyspace(store))
-                    : read(request, store, returnsValue ? row : store.findMetadata(request.key()));
+                    : read(request, store, returnsValue ? row : find(store, request.key(), false));
             // The reply has the value of the row, which is only the head of a paged string.
             return paged == null ? reply : reply.withBlock(paged);
         } catch (RespException e) {
@@ -42,6 +42,13 @@ public final class VerbExecutor {
             case PUT, DELETE, EXISTS, WATCH -> request.options().returnsOldValue();
             default -> true;
         };
+    }
+
+    private static @Nullable Row find(OperationStore store, byte[] key, boolean needsValue) {
+        Row row = needsValue ? store.find(key) : store.findMetadata(key);
+        return row == null || row.fieldExpiry() == null
+                ? row
+                : store.rowsOf(key).withReportedVersion(key, row);
     }
 
     private static Reply read(VerbAction request, OperationStore store, @Nullable Row row) {
@@ -63,9 +70,7 @@ public final class VerbExecutor {
             return Reply.notFound();
         }
         byte[] key = request.target();
-        Row current = needsValue(request)
-                ? store.find(key)
-                : isBlindWrite(request) ? null : store.findMetadata(key);
+        Row current = isBlindWrite(request) ? null : find(store, key, needsValue(request));
         if (!request.options().condition().holds(current)) {
             return Condition.conflict(request, current);
         }
