@@ -40,7 +40,7 @@ class CollectionsTest {
 
     private RespValue run(String command) throws RespException {
         return RespValue.parse(executor.execute(
-                RedisCommands.TABLE.parse(MapKeyStore.words(command)), store, false));
+                RedisCommands.TABLE.parse(MapKeyStore.words(command)), new Keyspace(store), false));
     }
 
     /** Runs a command with this many elements, in which # stands for their numbers. */
@@ -293,7 +293,9 @@ class CollectionsTest {
     void the_keys_of_pages_cannot_be_named() throws RespException {
         Args args = RedisCommands.TABLE.parse(
                 List.of(MapKeyStore.words("DEL").get(0), new PageId(1, 1, 1).rowKey(store.slot())));
-        assertThat(executor.execute(args, store, false)).asString().contains("are reserved");
+        assertThat(executor.execute(args, new Keyspace(store), false))
+                .asString()
+                .contains("are reserved");
     }
 
     @ParameterizedTest

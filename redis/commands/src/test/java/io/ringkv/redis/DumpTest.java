@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.model.index.IndexDefinition;
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.rdb.RdbException;
 import io.ringkv.redis.rdb.RdbReader;
 import io.ringkv.redis.rdb.ValueSink;
@@ -45,7 +46,7 @@ class DumpTest {
         words.replaceAll(word -> Arrays.equals(word, new byte[] {'#'}) ? payload : word);
         try {
             return RespValue.parse(
-                    executor.execute(RedisCommands.TABLE.parse(words), store, false));
+                    executor.execute(RedisCommands.TABLE.parse(words), new Keyspace(store), false));
         } catch (RespException e) {
             return new RespValue(
                     RespValue.Type.ERROR, e.error().getBytes(StandardCharsets.UTF_8), List.of());

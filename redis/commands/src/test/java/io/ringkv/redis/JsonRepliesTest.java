@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,10 @@ class JsonRepliesTest {
 
     private String resp3(String line) throws RespException {
         byte[] reply = new CommandExecutor(Limits.DEFAULT)
-                .execute(RedisCommands.TABLE.parse(MapKeyStore.words(line)), server.keys, true);
+                .execute(
+                        RedisCommands.TABLE.parse(MapKeyStore.words(line)),
+                        new Keyspace(server.keys),
+                        true);
         return new String(reply, StandardCharsets.UTF_8).replace("\r\n", " ").strip();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespCursor;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
@@ -29,7 +30,8 @@ final class MapServer {
                             : word.toString().getBytes(StandardCharsets.UTF_8));
         }
         try {
-            byte[] reply = executor.execute(RedisCommands.TABLE.parse(words), keys, false);
+            byte[] reply =
+                    executor.execute(RedisCommands.TABLE.parse(words), new Keyspace(keys), false);
             RespCursor cursor = new RespCursor(reply);
             RespValue value = cursor.read();
             assertThat(cursor.position()).as("%s writes one reply", line).isEqualTo(reply.length);

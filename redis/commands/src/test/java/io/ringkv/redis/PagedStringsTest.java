@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.ringkv.protocol.Limits;
 import io.ringkv.redis.collection.StringLimits;
 import io.ringkv.redis.command.CommandExecutor;
+import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.wire.RespException;
 import io.ringkv.redis.wire.RespValue;
 
@@ -36,7 +37,8 @@ class PagedStringsTest {
         for (Object word : more) {
             words.add(word instanceof byte[] bytes ? bytes : word.toString().getBytes(US_ASCII));
         }
-        return RespValue.parse(executor.execute(RedisCommands.TABLE.parse(words), store, false));
+        return RespValue.parse(
+                executor.execute(RedisCommands.TABLE.parse(words), new Keyspace(store), false));
     }
 
     private long number(String command, Object... more) throws RespException {

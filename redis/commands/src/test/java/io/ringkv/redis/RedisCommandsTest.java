@@ -12,6 +12,7 @@ import io.ringkv.redis.command.Args;
 import io.ringkv.redis.command.Command;
 import io.ringkv.redis.command.CommandExecutor;
 import io.ringkv.redis.command.Flag;
+import io.ringkv.redis.command.Keyspace;
 import io.ringkv.redis.command.ScriptCall;
 import io.ringkv.redis.command.ScriptExecutor;
 import io.ringkv.redis.wire.RespCursor;
@@ -71,7 +72,9 @@ class RedisCommandsTest {
     private String run(String command) throws RespException {
         return new String(
                 executor.execute(
-                        RedisCommands.TABLE.parse(MapKeyStore.words(command)), keys, false),
+                        RedisCommands.TABLE.parse(MapKeyStore.words(command)),
+                        new Keyspace(keys),
+                        false),
                 StandardCharsets.ISO_8859_1);
     }
 

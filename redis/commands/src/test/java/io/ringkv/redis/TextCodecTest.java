@@ -70,8 +70,8 @@ class TextCodecTest {
         return switch (request.verb()) {
             case CALL ->
                 Reply.ok()
-                        .withBlock(
-                                executor.execute(Args.of(request), keys, request.has(Option.RESP)));
+                        .withBlock(executor.execute(
+                                Args.of(request), new Keyspace(keys), request.has(Option.RESP)));
             case BATCH ->
                 Reply.ok()
                         .withItems(request.parts().stream()

@@ -45,12 +45,7 @@ public final class CommandExecutor {
                 + Limits.READ_FEWER;
     }
 
-    /** Executes a command of an operation, and returns its reply in RESP. */
-    public byte[] execute(Args args, KeyStore store, boolean resp3) {
-        return execute(args, new Keyspace(store), resp3);
-    }
-
-    /** Like {@link #execute(Args, KeyStore, boolean)}, in a keyspace that may be {@linkplain Keyspace#shared shared}. */
+    /** Executes a command of an operation, and returns its reply in RESP. The keyspace may be {@linkplain Keyspace#shared shared}. */
     public byte[] execute(Args args, Keyspace keys, boolean resp3) {
         return execute(args, false, keys, resp3);
     }
