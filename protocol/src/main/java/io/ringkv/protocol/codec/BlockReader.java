@@ -9,8 +9,8 @@ import java.util.function.LongPredicate;
 
 /**
  * Reads one length-prefixed block and the line end after it, or skips both. A block that has arrived completely is
- * copied once, into an array of its exact size. A block that arrives in fragments takes memory only for the bytes
- * received so far. So announcing a large block costs the sender more than the receiver.
+ * copied once, into an array of its exact size. A block that arrives in fragments takes 4 KiB, or at most four times the bytes
+ * received so far. So announcing a large block does not make the receiver allocate it.
  */
 public final class BlockReader {
     public enum Progress {

@@ -11,7 +11,7 @@ public interface NodeDisk {
     /** Makes the view durable, or a newer one that was passed after it. {@link DiskEvents#viewSaved} reports it. */
     void saveView(View view);
 
-    /** Saves the users, which only the owner of the files may read. {@link DiskEvents#usersSaved} reports it. */
+    /** Saves the users, which only the owner of the files may read. {@link DiskEvents#catalogSaved} reports it. */
     void saveCatalog(Catalog catalog);
 
     /**

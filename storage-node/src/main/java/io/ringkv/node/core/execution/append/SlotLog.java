@@ -18,7 +18,7 @@ import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.AppliedRecord;
 import io.ringkv.node.core.storage.slot.KeyLists;
 import io.ringkv.node.core.storage.slot.SlotCounts;
-import io.ringkv.protocol.Option;
+import io.ringkv.redis.request.Origin;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class SlotLog {
     public interface KeyListener {
         /**
          * @param keepsExpiry whether the row expires, and the replaced one did so at the same time
-         * @param writer the value of {@link Option#WRITER}; 0 for none
+         * @param writer see {@link Origin#writer}; 0 for none
          */
         void changed(PrimaryRole role, Key key, Row row, boolean keepsExpiry, long writer);
     }

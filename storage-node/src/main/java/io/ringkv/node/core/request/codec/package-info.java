@@ -1,4 +1,4 @@
-/** Parses the requests of clients, and encodes the frames that carry requests and replies between nodes. */
+/** Encodes the frames that carry requests and replies between nodes. */
 @NullMarked
 package io.ringkv.node.core.request.codec;
 
