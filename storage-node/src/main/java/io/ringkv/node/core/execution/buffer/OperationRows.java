@@ -529,7 +529,7 @@ public final class OperationRows {
 
     /**
      * Returns a hash that has been found, with the version that a verb may report. The record of its expired fields has no final
-     * version yet: a later write of the operation takes its place, and a read appends it anew.
+     * version yet: a later write of the operation takes its place, and a read appends it again.
      */
     Row withReportedVersion(byte[] key, Row hash) {
         Entry entry = entry(key);
