@@ -83,11 +83,15 @@ class ReplacingRedisTest {
         Files.write(dir.resolve("redis.conf"), all);
     }
 
+    /** Returns the last reply. It stops at LOADING: after an AUTH with that reply, the next command could get NOAUTH. */
     private static String call(int port, String... commands) throws IOException {
         try (RespWire wire = new RespWire(port, Tool.TIMEOUT)) {
             String reply = "";
             for (String command : commands) {
                 reply = wire.call(command.split(" ", -1));
+                if (reply.startsWith("-LOADING")) {
+                    break;
+                }
             }
             return reply;
         }
