@@ -91,6 +91,7 @@ public final class ClassList {
         List<String> lines = new ArrayList<>();
         try {
             awaitReady(server);
+            sendRedisCommands();
             Map<String, Process> commands = new TreeMap<>();
             for (String command : List.of("put k v", "get ready", "nodes", "status")) {
                 commands.put(command, kv(command));
@@ -121,14 +122,28 @@ public final class ClassList {
 
     /** Probes with a raw socket, because the JVM of a command would compete with the server's start. */
     private boolean isServing() {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(10_000);
-            socket.getOutputStream().write("PUT ready yes\nSTATUS\n".getBytes(StandardCharsets.US_ASCII));
-            socket.shutdownOutput();
-            String replies = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            String replies = exchange("PUT ready yes\nSTATUS\n");
             return replies.startsWith("OK") && replies.contains("health=HEALTHY");
         } catch (IOException notYet) {
             return false;
+        }
+    }
+
+    /** Loads the classes that the first Redis client would wait for. */
+    private void sendRedisCommands() throws IOException {
+        String replies = exchange("*3\r\n$3\r\nSET\r\n$1\r\nr\r\n$1\r\nv\r\n*2\r\n$3\r\nGET\r\n$1\r\nr\r\n");
+        if (!replies.equals("+OK\r\n$1\r\nv\r\n")) {
+            throw new IOException("SET and GET were answered with " + replies);
+        }
+    }
+
+    private String exchange(String requests) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(10_000);
+            socket.getOutputStream().write(requests.getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

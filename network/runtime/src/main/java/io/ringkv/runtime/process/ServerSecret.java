@@ -1,6 +1,6 @@
 package io.ringkv.runtime.process;
 
-import io.ringkv.runtime.auth.PasswordHash;
+import io.ringkv.runtime.auth.GeneratedSecret;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +23,6 @@ import java.util.Set;
  */
 public final class ServerSecret {
     private static final Logger LOG = LoggerFactory.getLogger(ServerSecret.class);
-    private static final int BYTES = 24;
 
     private @Nullable String text;
     private boolean isShared;
@@ -39,7 +38,7 @@ public final class ServerSecret {
 
     /** Returns a secret for servers that all run in this JVM. */
     public static ServerSecret random() {
-        return given(PasswordHash.randomHex(BYTES));
+        return given(GeneratedSecret.create());
     }
 
     static ServerSecret shared() {
@@ -136,7 +135,7 @@ public final class ServerSecret {
     }
 
     private static String newLine() {
-        return PasswordHash.randomHex(BYTES) + "\n";
+        return GeneratedSecret.create() + "\n";
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ringkv.runtime.tls;
 
 import io.ringkv.protocol.view.KubernetesNames;
+import io.ringkv.runtime.auth.GeneratedSecret;
 import io.ringkv.runtime.auth.Pbkdf2;
 import io.ringkv.transport.tls.Identity;
 
@@ -78,13 +79,14 @@ public final class ClusterCa {
 
     private ClusterCa(String secret) throws GeneralSecurityException, IOException {
         this.secret = secret;
-        KeyPair keys = keyOf(Pbkdf2.derive(secret, SALT, ROUNDS, SEED_BITS));
+        int rounds = GeneratedSecret.matches(secret) ? 1 : ROUNDS;
+        KeyPair keys = keyOf(Pbkdf2.derive(secret, SALT, rounds, SEED_BITS));
         signer = keys.getPrivate();
         certificate =
                 certificate(CA_NAME, keys, Extension.basicConstraints, new BasicConstraints(true));
     }
 
-    /** Derives the CA. This is slow on purpose, because people choose weak secrets. */
+    /** Derives the CA. Unless the secret was generated, this is slow on purpose, because people choose weak ones. */
     public static synchronized ClusterCa of(String secret) throws IOException {
         try {
             if (latest == null || !latest.secret.equals(secret)) {

@@ -3,12 +3,16 @@ package io.ringkv.runtime.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ringkv.runtime.auth.GeneratedSecret;
+import io.ringkv.runtime.auth.Pbkdf2;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
+import java.security.PublicKey;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
@@ -53,6 +57,24 @@ class ClusterCaTest {
         X509Certificate foreign = otherCa.issue("db-2.example").chain().get(0);
         assertThatThrownBy(() -> foreign.verify(trusted.getPublicKey()))
                 .isInstanceOf(SignatureException.class);
+    }
+
+    @Test
+    void only_a_generated_secret_is_derived_in_one_round() throws Exception {
+        String generated = GeneratedSecret.create();
+        assertThat(ClusterCa.of(generated).certificate().getPublicKey())
+                .isEqualTo(publicKeyOf(generated, 1));
+
+        // The first is what the previous release generated.
+        for (String other : List.of(generated.substring("ringkv-".length()), "ringkv-cafe")) {
+            assertThat(ClusterCa.of(other).certificate().getPublicKey())
+                    .isEqualTo(publicKeyOf(other, 210_000));
+        }
+    }
+
+    private static PublicKey publicKeyOf(String secret, int rounds) throws Exception {
+        byte[] salt = "ringkv metadata log".getBytes(StandardCharsets.US_ASCII);
+        return ClusterCa.keyOf(Pbkdf2.derive(secret, salt, rounds, 384)).getPublic();
     }
 
     @Test

@@ -102,10 +102,7 @@ public final class KvCommands implements Commands {
 
     /** Inserts {@code call} before the name of a Redis command that is given in place of a kv subcommand. */
     private String[] withCall(String... args) {
-        int first = 0;
-        while (first < args.length && args[first].startsWith("-")) {
-            first += args[first].contains("=") || args[first].equals("--tls") ? 1 : 2;
-        }
+        int first = afterOptions(args);
         if (first >= args.length
                 || byName().containsKey(args[first])
                 || !RedisCommands.has(args[first])) {
@@ -114,6 +111,15 @@ public final class KvCommands implements Commands {
         List<String> words = new ArrayList<>(List.of(args));
         words.add(first, CallCommand.NAME);
         return words.toArray(String[]::new);
+    }
+
+    /** Returns the index of the first word after the leading options and their values. */
+    private static int afterOptions(String... args) {
+        int first = 0;
+        while (first < args.length && args[first].startsWith("-")) {
+            first += args[first].contains("=") || args[first].equals("--tls") ? 1 : 2;
+        }
+        return first;
     }
 
     private int execute(Streams streams, RunContext context, String... args) {
@@ -178,18 +184,23 @@ public final class KvCommands implements Commands {
     }
 
     /**
-     * Returns only the subcommand that the arguments name, after any {@code --option=value}; otherwise all subcommands.
-     * Reflecting on the options of all commands takes longer than most commands run.
+     * Returns only the subcommand that the arguments name, because reflecting on the options of all commands takes longer
+     * than most commands run. All are needed for the help, and to notice a command in place of an option's value.
      */
     private List<Class<?>> subcommandsFor(String... args) {
-        String first = Arrays.stream(args)
-                .dropWhile(word -> word.startsWith("--") && word.contains("="))
-                .findFirst()
-                .orElse("");
-        Class<?> named = byName().get(first);
-        return named == null || META_COMMANDS.contains(first)
+        Map<String, Class<?>> commands = byName();
+        int first = afterOptions(args);
+        Class<?> named = first < args.length ? commands.get(args[first]) : null;
+        return named == null
+                        || META_COMMANDS.contains(args[first])
+                        || Arrays.stream(args, 0, first)
+                                .anyMatch(word -> commands.containsKey(word) || isHelp(word))
                 ? CommandGroups.all()
                 : List.of(named);
+    }
+
+    private static boolean isHelp(String word) {
+        return word.startsWith("-h") || word.startsWith("--help");
     }
 
     /** Registers the commands that accept one of these options, so that the error message can name them. */
