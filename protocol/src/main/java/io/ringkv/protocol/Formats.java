@@ -21,5 +21,8 @@ public final class Formats {
     /** Lets a store keep changes of slot states in a journal. */
     public static final int STATE_JOURNAL = 6;
 
+    /** Lets the log store overwrite the files of old segments, with salted checksums. */
+    public static final int RECYCLED_SEGMENTS = 6;
+
     private Formats() {}
 }

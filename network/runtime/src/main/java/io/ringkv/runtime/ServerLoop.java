@@ -183,6 +183,16 @@ public final class ServerLoop implements AutoCloseable {
         loop.execute(input);
     }
 
+    /** Returns how many inputs the actor has had; for the event loop thread only. */
+    public long inputCount() {
+        return loop.turns().inputCount();
+    }
+
+    /** Runs an input once the sockets have been polled again; for the event loop thread only. */
+    public void executeAfterPoll(Consumer<Actor> input) {
+        loop.executeAfterPoll(input);
+    }
+
     /**
      * Sends a request to the actor, as a local client would; callable from any thread. The future never completes if
      * the actor has failed or the loop has stopped, so the caller must set a timeout.

@@ -98,6 +98,11 @@ public final class ActorLoop implements AutoCloseable {
         }
     }
 
+    /** Runs an input once the sockets have been polled again; for the event loop thread only. */
+    public void executeAfterPoll(Consumer<Actor> input) {
+        turns.runAfterPoll(() -> turns.input(input));
+    }
+
     /** Returns the monotonic clock that drives the actor, in nanoseconds. */
     public long now() {
         return System.nanoTime();

@@ -38,6 +38,7 @@ public final class Turns {
     private List<Output> written = new ArrayList<>();
     private List<Output> flushing = new ArrayList<>();
     private @Nullable Actor actor;
+    private long inputCount;
     private int chainedTurns;
     private boolean inTurn;
     private boolean isEnding;
@@ -55,6 +56,11 @@ public final class Turns {
     /** Returns when the last turn ended, in nanoseconds, or 0 before the first one; callable from any thread. */
     public long endedAt() {
         return endedAt;
+    }
+
+    /** Returns how many inputs the actor has had. */
+    public long inputCount() {
+        return inputCount;
     }
 
     public ReplyClock clock() {
@@ -88,6 +94,7 @@ public final class Turns {
             earlyInputs.add(event);
             return;
         }
+        inputCount++;
         openTurn();
         clock.invalidate();
         try {
@@ -111,7 +118,7 @@ public final class Turns {
     }
 
     /** Netty keeps running tasks that add tasks for a second or more before it polls its sockets again. */
-    private void runAfterPoll(Runnable task) {
+    void runAfterPoll(Runnable task) {
         Future<?> unused = loop.schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 

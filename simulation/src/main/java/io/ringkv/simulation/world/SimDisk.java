@@ -3,6 +3,7 @@ package io.ringkv.simulation.world;
 import io.ringkv.model.access.Catalog;
 import io.ringkv.node.core.StoredRows;
 import io.ringkv.node.core.StoredStates;
+import io.ringkv.node.core.config.Durability;
 import io.ringkv.node.core.config.Rule;
 import io.ringkv.node.port.DiskEvents;
 import io.ringkv.node.port.KeyValueStore;
@@ -276,11 +277,18 @@ public final class SimDisk implements NodeDisk {
 
     @Override
     public void sync(long batch) {
-        int batches = store.unsyncedBatches();
+        long batches = store.batchesWritten();
         afterSync(syncDelayNanos + syncNanos(), () -> {
-            store.syncOldest(batches);
+            store.syncUpTo(batches);
             host.deliver(actor -> ((DiskEvents) actor).synced(host.clock(), batch));
         });
+    }
+
+    /** Where every write is synced, syncs overlap on a slow disk and with every third seed. They then overtake each other. */
+    @Override
+    public int concurrentSyncs() {
+        boolean overlaps = syncDelayNanos > 0 || settings.seed() % 3 == 2;
+        return overlaps && settings.cluster().durability() == Durability.FSYNC ? 4 : 1;
     }
 
     /** Makes each sync of the store take this much longer. */

@@ -26,6 +26,7 @@ final class SimStore implements KeyValueStore {
     private MemoryStore durable = new MemoryStore();
     private MemoryStore live = new MemoryStore();
     private final List<Written> unsynced = new ArrayList<>();
+    private long batchesWritten;
     private long rowsRead;
 
     SimStore(SimSettings settings, SimDisk.Stored stored) {
@@ -49,12 +50,13 @@ final class SimStore implements KeyValueStore {
         Written written = ((Batch) batch).detached();
         live.write(written.changes);
         unsynced.add(written);
+        batchesWritten++;
         written.rows.forEach(row -> stored.stored(row.slot, row.key, row.row, false));
     }
 
     @Override
     public void sync() {
-        syncOldest(unsynced.size());
+        syncUpTo(batchesWritten);
     }
 
     /**
@@ -104,12 +106,13 @@ final class SimStore implements KeyValueStore {
         return rowsRead;
     }
 
-    int unsyncedBatches() {
-        return unsynced.size();
+    long batchesWritten() {
+        return batchesWritten;
     }
 
-    void syncOldest(int batches) {
-        for (int i = 0; i < batches && !unsynced.isEmpty(); i++) {
+    /** @param batches an earlier result of {@link #batchesWritten} */
+    void syncUpTo(long batches) {
+        while (unsynced.size() > batchesWritten - batches) {
             makeDurable(unsynced.remove(0));
         }
     }

@@ -33,6 +33,7 @@ public final class DataDirectory implements AutoCloseable {
     private final StoreKind kind;
     private Identity identity;
     private StoreHealth health;
+    private volatile int savedFormat;
 
     private DataDirectory(Path directory, DirectoryLock lock, OpenOptions options) {
         this.lock = lock;
@@ -52,6 +53,7 @@ public final class DataDirectory implements AutoCloseable {
         this.health = DirectoryRules.checkHealth(found, options, store);
         this.identity = DirectoryRules.identityForStart(found, options, store, health);
         saveAndPrepare(options.memory());
+        this.savedFormat = identityFile.clusterFormat();
     }
 
     private StoreKind kindFor(OpenOptions options) {
@@ -160,7 +162,13 @@ public final class DataDirectory implements AutoCloseable {
     public synchronized void raiseFormat(int format) {
         if (identityFile.raiseFormat(format)) {
             save(identity);
+            savedFormat = format;
         }
+    }
+
+    /** Returns the format that is durable, without waiting for a save in progress. */
+    public int format() {
+        return savedFormat;
     }
 
     /**

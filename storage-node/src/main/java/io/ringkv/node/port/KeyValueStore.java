@@ -35,6 +35,11 @@ public interface KeyValueStore extends AutoCloseable {
     /** Makes all writes durable that returned before this call. Another thread may call it. */
     void sync();
 
+    /** Returns how many threads can usefully {@link #sync} at the same time. */
+    default int concurrentSyncs() {
+        return 1;
+    }
+
     /**
      * Returns the current rows of a slot in unsigned byte order, strictly after a key (null: from the first). The
      * cursor does not see later writes.

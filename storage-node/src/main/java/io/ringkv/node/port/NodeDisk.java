@@ -4,8 +4,8 @@ import io.ringkv.model.access.Catalog;
 import io.ringkv.protocol.view.View;
 
 /**
- * Asynchronous disk operations. All calls return at once. {@link DiskEvents} reports the results, for each kind in the
- * order of the calls.
+ * Asynchronous disk operations. All calls return at once. {@link DiskEvents} reports the results. Except for
+ * syncs, it keeps the order of the calls of each kind.
  */
 public interface NodeDisk {
     /** Makes the view durable, or a newer one that was passed after it. {@link DiskEvents#viewSaved} reports it. */
@@ -23,6 +23,11 @@ public interface NodeDisk {
 
     /** Makes every batch written so far durable against a power cut. {@link DiskEvents#synced} reports it. */
     void sync(long batch);
+
+    /** Returns how many syncs should be in flight at most. It may change with the speed of the disk. */
+    default int concurrentSyncs() {
+        return 1;
+    }
 
     /**
      * Marks the disk as suspect for the next start, because its rows differ from those that were written. The process

@@ -3,7 +3,7 @@ package io.ringkv.node.port;
 import java.util.Arrays;
 
 /**
- * Keeps the recent durations of an operation. One thread may add while another one reads. Reads are rare, so they do
+ * Keeps the recent durations of an operation. Any threads may add and read. Reads are rare, so they do
  * the sorting and adding stays cheap.
  */
 public final class RecentTimes {

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs slow disk operations on two threads. One syncs the store and the other saves views and users, so a new view
- * never waits for a sync of the store. Each thread keeps the order of the calls and reports to the core on its event
- * loop. An error stops the process, because the node could no longer guarantee durability.
+ * Runs slow disk operations on other threads, and reports to the core on its event loop. Views and users have a thread of
+ * their own, so they never wait for a sync of the store, which runs where the {@link SyncPolicy} says. An error stops the
+ * process, because the node could no longer guarantee durability.
  */
 final class FileNodeDisk implements NodeDisk, AutoCloseable {
     private static final long STOP_SECONDS = 5;
@@ -29,12 +29,22 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     private final ServerLoop loop;
     private final Consumer<View> onSaved;
     private final Consumer<Throwable> onFailure;
+    private final boolean everyWriteSynced;
+    private final SyncPolicy syncPolicy;
     private final RecentTimes syncTimes = new RecentTimes();
     private final ScheduledExecutorService diskThread =
             Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "disk"));
+
+    /** The core limits the syncs in flight, and so the number of these threads. */
+    private final ExecutorService syncThreads =
+            Executors.newCachedThreadPool(work -> new Thread(work, "sync"));
+
     private final ExecutorService viewThread =
             Executors.newSingleThreadExecutor(work -> new Thread(work, "views"));
     private volatile View newest;
+
+    /** Only the event loop uses this. */
+    private long inputsAtLastSync;
     /** Only the thread that saves views uses this. */
     private View saved;
 
@@ -54,6 +64,8 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
         this.newest = saved;
         this.saved = saved;
         this.onFailure = onFailure;
+        this.everyWriteSynced = store.directory().everyWriteSynced();
+        this.syncPolicy = new SyncPolicy(store.concurrentSyncs());
     }
 
     /**
@@ -97,14 +109,34 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
 
     @Override
     public void sync(long batch) {
-        submit(() -> {
-            if (store.isInMemory()) {
-                store.sync();
-            } else {
-                measured(store::sync);
-            }
-            notifyCore(core -> core.synced(loop.now(), batch));
-        });
+        long inputs = loop.inputCount() - inputsAtLastSync;
+        inputsAtLastSync += inputs;
+        if (everyWriteSynced && syncPolicy.syncsOnLoop(inputs)) {
+            // The turn's output goes first. Without the poll, one pipeline could chain turns and
+            // syncs for long.
+            loop.executeAfterPoll(actor -> {
+                syncStore();
+                ((DiskEvents) actor).synced(loop.now(), batch);
+            });
+        } else {
+            syncThreads.execute(() -> guarded(() -> {
+                syncStore();
+                notifyCore(core -> core.synced(loop.now(), batch));
+            }));
+        }
+    }
+
+    private void syncStore() {
+        if (store.isInMemory()) {
+            store.sync();
+        } else {
+            syncPolicy.record(measured(store::sync));
+        }
+    }
+
+    @Override
+    public int concurrentSyncs() {
+        return syncPolicy.concurrentSyncs();
     }
 
     @Override
@@ -115,10 +147,13 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
         });
     }
 
-    private void measured(Runnable sync) {
+    /** Returns the duration in nanoseconds. */
+    private long measured(Runnable sync) {
         long startedAt = System.nanoTime();
         sync.run();
-        syncTimes.record(System.nanoTime() - startedAt);
+        long nanos = System.nanoTime() - startedAt;
+        syncTimes.record(nanos);
+        return nanos;
     }
 
     @Override
@@ -153,6 +188,7 @@ final class FileNodeDisk implements NodeDisk, AutoCloseable {
     @Override
     public void close() {
         finish(viewThread);
+        finish(syncThreads);
         finish(diskThread);
     }
 

@@ -100,7 +100,11 @@ final class OpenStore {
     static KeyValueStore openOnDisk(DataDirectory directory, AtomicInteger shards) {
         KeyValueStore store = directory
                 .kind()
-                .open(directory.storePath(), directory.everyWriteSynced(), shards::get);
+                .open(
+                        directory.storePath(),
+                        directory.everyWriteSynced(),
+                        shards::get,
+                        directory::format);
         if (store instanceof LogStore log && log.hasHole()) {
             directory.markSuspectNow();
         }
@@ -163,6 +167,10 @@ final class OpenStore {
     /** Returns the free space in a memory store. Only the event loop may call it. */
     long bytesLeft() {
         return store.bytesLeft();
+    }
+
+    int concurrentSyncs() {
+        return store.concurrentSyncs();
     }
 
     void sync() {

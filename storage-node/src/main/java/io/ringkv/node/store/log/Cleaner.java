@@ -82,7 +82,7 @@ final class Cleaner {
 
     void begin(Segment next) {
         source = next;
-        reader = new BatchReader(next.file, SegmentHeader.BYTES, next.length, buffer);
+        reader = new BatchReader(next.file, next.salt, SegmentHeader.BYTES, next.length, buffer);
     }
 
     /** Abandons the current segment. Each of its rows has either been moved or stays where it is. */
@@ -145,6 +145,7 @@ final class Cleaner {
                 "{} {}; its live rows are checked and moved one by one. Check the disk",
                 Segment.name(from.number),
                 problem);
+        from.isDamaged = true;
         walk = new IndexWalk(logState.index);
         return 0;
     }
@@ -213,6 +214,7 @@ final class Cleaner {
             locations = Arrays.copyOf(locations, 2 * records);
         }
         System.arraycopy(batchData, record, data, end, size);
+        Records.toggleSalt(data, end, segments.of(location).salt);
         end += size;
         locations[records++] = location;
     }
@@ -228,7 +230,8 @@ final class Cleaner {
         }
         int headerBytes = to.length == 0 ? SegmentHeader.BYTES : 0;
         Records.putBatchHeader(data, 0, end, 0, records, crc);
-        appender.write(to.file, to.length, header, headerBytes, data, end);
+        Records.toggleBatchSalt(data, to.salt);
+        appender.append(to, header, headerBytes, data, end);
         segments.grew(to, headerBytes + end);
         int record = Records.BATCH_HEADER_BYTES;
         for (int i = 0; i < records; i++) {
@@ -242,7 +245,8 @@ final class Cleaner {
 
     private Segment newTarget(@Nullable Segment full) throws IOException {
         Segment next = preallocator.add();
-        new SegmentHeader(SegmentHeader.CLEANED, storeId, next.number, 0, 0, 0).encode(header);
+        new SegmentHeader(SegmentHeader.CLEANED, storeId, next.number, 0, 0, 0, next.salt)
+                .encode(header);
         if (full != null) {
             full.sealed = true;
         }

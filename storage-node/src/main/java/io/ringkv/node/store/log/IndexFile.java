@@ -68,7 +68,8 @@ final class IndexFile {
         for (int i = 0; i < count; i++) {
             int at = IndexFormat.LIST_HEADER_BYTES + i * IndexFormat.SEGMENT_ENTRY_BYTES;
             int number = LittleEndian.getInt(segmentList, at + 4);
-            long length = LittleEndian.getLong(segmentList, at + 8);
+            long length = Integer.toUnsignedLong(LittleEndian.getInt(segmentList, at + 8));
+            int salt = LittleEndian.getInt(segmentList, at + 12);
             String name = Segment.name(number);
             if (!names.contains(name)) {
                 throw guard.corrupt("its file " + name + " is missing");
@@ -78,8 +79,8 @@ final class IndexFile {
                 throw guard.corrupt("its file " + name + " has " + segment.size()
                         + " bytes, and should have " + length);
             }
-            segments.restore(LittleEndian.getInt(segmentList, at), number, segment, length).sealed =
-                    true;
+            segments.restore(LittleEndian.getInt(segmentList, at), number, segment, salt, length)
+                    .sealed = true;
         }
     }
 

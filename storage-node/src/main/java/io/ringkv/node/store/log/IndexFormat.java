@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  * {@code -1 - database 4 | the leaf as it is in memory}. Then come the rows of {@code RowSpace.SLOT}, {@code -17 - slot
  * 4 | key length 4 | row length 4 | key | row}.
  * <li>The segment list is {@code where replay starts: segment 4, 0 4, offset 8, previous batch 8 | last batch that a
- * page may refer to 8 | segments 4 | 0 4}, and for each segment {@code handle 4 | number 4 | length 8}.
+ * page may refer to 8 | segments 4 | 0 4}, and for each segment {@code handle 4 | number 4 | length 4 | salt 4}.
  * <li>The {@linkplain IndexTable page table} follows the segment list. If it is missing, startup rebuilds it from the
  * pages.
  * </ul>

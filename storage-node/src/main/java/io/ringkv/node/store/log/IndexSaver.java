@@ -246,10 +246,10 @@ final class IndexSaver {
                 }
             }
             files.sync();
-            syncs.sync(guard);
         } catch (IOException e) {
             throw guard.failed("sync the store", e);
         }
+        syncs.sync(guard);
     }
 
     private static byte[] segmentList(
@@ -268,7 +268,8 @@ final class IndexSaver {
         for (Segment segment : referenced) {
             LittleEndian.putInt(segmentList, next, segment.handle);
             LittleEndian.putInt(segmentList, next + 4, segment.number);
-            LittleEndian.putLong(segmentList, next + 8, segment.length);
+            LittleEndian.putInt(segmentList, next + 8, (int) segment.length);
+            LittleEndian.putInt(segmentList, next + 12, segment.salt);
             next += IndexFormat.SEGMENT_ENTRY_BYTES;
         }
         return segmentList;

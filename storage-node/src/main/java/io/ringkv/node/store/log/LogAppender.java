@@ -2,6 +2,7 @@ package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.segment.FileAppender;
 import io.ringkv.node.store.log.segment.LogSyncer;
+import io.ringkv.node.store.log.segment.Records;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentHeader;
 import io.ringkv.node.store.log.segment.SegmentPreallocator;
@@ -59,7 +60,10 @@ final class LogAppender {
             segment = startSegment(segment, number);
             headerBytes = SegmentHeader.BYTES;
         }
-        appender.write(segment.file, segment.length, header, headerBytes, batch, length);
+        Records.toggleBatchSalt(batch, segment.salt);
+        appender.append(segment, header, headerBytes, batch, length);
+        // The caller may write the same batch again.
+        Records.toggleBatchSalt(batch, segment.salt);
         segments.grew(segment, headerBytes + length);
         zeroFill(segment, length);
         return segment;
@@ -90,11 +94,12 @@ final class LogAppender {
                         next.number,
                         previousSegment,
                         previousLength,
-                        firstBatch)
+                        firstBatch,
+                        next.salt)
                 .encode(header);
         syncs.add(next);
         newest = next;
-        zeroFilledTo = 0;
+        zeroFilledTo = next.recycledBytes;
         return next;
     }
 

@@ -5,6 +5,7 @@ import com.sun.management.OperatingSystemMXBean;
 
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
@@ -17,6 +18,8 @@ import java.util.function.IntSupplier;
  * @param indexBytes the memory of the indexes of all open stores that share that limit
  * @param snapshotBytes the part of that memory that snapshots use; it does not count toward the limit
  * @param zeroFillBytes how many zeros are written ahead of small batches; 0 for none
+ * @param concurrentSyncs how many syncs may be in flight
+ * @param recycles whether the files of old segments may be overwritten by now
  * @param storesOnDisk how many shards of a node divide the space that one small store may take
  */
 public record LogConfig(
@@ -27,6 +30,8 @@ public record LogConfig(
         AtomicLong indexBytes,
         AtomicLong snapshotBytes,
         int zeroFillBytes,
+        int concurrentSyncs,
+        BooleanSupplier recycles,
         IntSupplier storesOnDisk) {
     /** The shards of a node have one limit, because their indexes differ in size while slots move between them. */
     private static final AtomicLong INDEX_BYTES_OF_PROCESS = new AtomicLong();
@@ -34,6 +39,7 @@ public record LogConfig(
     private static final AtomicLong SNAPSHOT_BYTES_OF_PROCESS = new AtomicLong();
 
     private static final int ZERO_FILL_BYTES = 256 << 10;
+    private static final int CONCURRENT_SYNCS = 4;
 
     private static final int TARGET_SEGMENTS = 64;
 
@@ -58,7 +64,7 @@ public record LogConfig(
     private static final long OTHER_MEMORY_BYTES = 128L << 20;
 
     /** Returns this configuration for a store that is synced after nearly every batch. */
-    public LogConfig forFrequentSyncs() {
+    public LogConfig forFrequentSyncs(BooleanSupplier mayRecycle) {
         return new LogConfig(
                 segmentBytesMin,
                 segmentBytesMax,
@@ -67,6 +73,8 @@ public record LogConfig(
                 indexBytes,
                 snapshotBytes,
                 ZERO_FILL_BYTES,
+                CONCURRENT_SYNCS,
+                mayRecycle,
                 storesOnDisk);
     }
 
@@ -89,6 +97,8 @@ public record LogConfig(
                 INDEX_BYTES_OF_PROCESS,
                 SNAPSHOT_BYTES_OF_PROCESS,
                 0,
+                1,
+                () -> false,
                 shards);
     }
 

@@ -4,7 +4,7 @@ import io.ringkv.node.store.log.segment.LogFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
 import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.Segments;
-import io.ringkv.node.store.log.segment.SerialIoExecutor;
+import io.ringkv.node.store.log.segment.SpareFiles;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +36,7 @@ final class LogMaintenance {
     private final LogFiles files;
     private final LogConfig config;
     private final Scans scans;
-    private final SerialIoExecutor background;
+    private final SpareFiles spares;
     private final Cleaner cleaner;
     private final IndexSaver saver;
     private final @Nullable SavedIndex savedIndex;
@@ -75,7 +75,7 @@ final class LogMaintenance {
             LogFiles files,
             LogConfig config,
             Scans scans,
-            SerialIoExecutor background,
+            SpareFiles spares,
             Cleaner cleaner,
             IndexSaver saver,
             @Nullable SavedIndex savedIndex,
@@ -84,7 +84,7 @@ final class LogMaintenance {
         this.files = files;
         this.config = config;
         this.scans = scans;
-        this.background = background;
+        this.spares = spares;
         this.cleaner = cleaner;
         this.saver = saver;
         this.savedIndex = savedIndex;
@@ -116,6 +116,7 @@ final class LogMaintenance {
                 removeEmptied();
             }
         }
+        trimSpares();
     }
 
     /** Whether to free space without waiting for writes. */
@@ -242,19 +243,17 @@ final class LogMaintenance {
             if (segment.isEmptiedBefore(saver.lastCompletedSave())
                     && scans.allClosed(segment.cursorsOpenedBefore)) {
                 segments.remove(segment);
-                var unused = background.run(() -> removeFile(segment));
+                spares.add(segment);
             }
         }
+        trimSpares();
     }
 
-    /** A leftover file only wastes space. The next startup tries again. */
-    private void removeFile(Segment segment) {
-        String name = Segment.name(segment.number);
-        try {
-            segment.file.close();
-            files.delete(name);
-        } catch (IOException e) {
-            LOG.warn("cannot remove {}, which the store no longer needs: {}", name, e.toString());
+    private void trimSpares() {
+        if (isEager() || !config.recycles().getAsBoolean()) {
+            spares.deleteAll();
+        } else {
+            spares.retainFor(segmentBytes());
         }
     }
 }

@@ -10,6 +10,7 @@ import io.ringkv.node.store.log.segment.LogSyncer;
 import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.SerialIoExecutor;
+import io.ringkv.node.store.log.segment.SpareFiles;
 import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.node.store.log.segment.StoreId;
 
@@ -42,6 +43,7 @@ final class LogRecovery {
     private final FileAppender appender = new FileAppender();
     final @Nullable SavedIndex savedIndex;
     final SerialIoExecutor background;
+    final SpareFiles spares;
     final SegmentPreallocator preallocator;
 
     private LogRecovery(
@@ -51,8 +53,9 @@ final class LogRecovery {
         this.config = config;
         this.files = files;
         this.background = new SerialIoExecutor(executor);
-        this.preallocator = new SegmentPreallocator(files, segments, background);
         this.storeId = StoreId.readOrCreate(files, guard);
+        this.spares = new SpareFiles(files, background, storeId);
+        this.preallocator = new SegmentPreallocator(files, segments, spares, background, storeId);
         this.memory = memory;
         this.logState = new LogState(memory, segments, storeId);
         this.replay = new Replay(files, segments, logState, guard, storeId);
@@ -69,7 +72,7 @@ final class LogRecovery {
         replay.syncAndCleanUp();
         SyncMark mark = SyncMark.open(directory);
         mark.raiseTo(replay.lastBatch());
-        this.syncs = new LogSyncer(files, mark);
+        this.syncs = new LogSyncer(files, mark, config.concurrentSyncs());
     }
 
     private SavedIndex restore(IndexFile file) throws IOException {
@@ -110,14 +113,6 @@ final class LogRecovery {
         Cleaner cleaner =
                 new Cleaner(preallocator, segments, logState, config, appender, rows, storeId);
         return new LogMaintenance(
-                segments,
-                files,
-                config,
-                scans,
-                background,
-                cleaner,
-                saver,
-                savedIndex,
-                replay.bytes());
+                segments, files, config, scans, spares, cleaner, saver, savedIndex, replay.bytes());
     }
 }

@@ -21,6 +21,7 @@ import io.ringkv.node.store.log.segment.Segment;
 import io.ringkv.node.store.log.segment.SegmentPreallocator;
 import io.ringkv.node.store.log.segment.Segments;
 import io.ringkv.node.store.log.segment.SerialIoExecutor;
+import io.ringkv.node.store.log.segment.SpareFiles;
 import io.ringkv.node.store.log.segment.StoreGuard;
 import io.ringkv.protocol.view.SlotSet;
 
@@ -32,7 +33,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Rows on disk, in an append-only log with an index in memory. A write is one write to a file and a few changes of the
- * index. One thread writes and reads; another one may sync. {@link LogRecovery} replays the log at startup.
+ * index. One thread writes and reads; others may sync. {@link LogRecovery} replays the log at startup.
  */
 public final class LogStore implements KeyValueStore {
     /** Puts leave a tenth of the index's memory free, for the writes in flight and for request ids. */
@@ -50,6 +51,7 @@ public final class LogStore implements KeyValueStore {
     private final SerialIoExecutor background;
     private final IndexSaver saver;
     private final SegmentPreallocator preallocator;
+    private final SpareFiles spares;
     private final LogMaintenance maintenance;
     private final @Nullable SavedIndex savedIndex;
     private final KeyRef key;
@@ -69,6 +71,7 @@ public final class LogStore implements KeyValueStore {
         this.scans = new Scans(guard, logState, rows, recovery.storeId);
         this.background = recovery.background;
         this.preallocator = recovery.preallocator;
+        this.spares = recovery.spares;
         this.saver = recovery.saver();
         this.savedIndex = recovery.savedIndex;
         this.maintenance = recovery.maintenance(scans, rows, saver);
@@ -150,12 +153,12 @@ public final class LogStore implements KeyValueStore {
 
     @Override
     public void sync() {
-        guard.check();
-        try {
-            syncs.sync(guard);
-        } catch (IOException e) {
-            throw guard.failed("sync the store", e);
-        }
+        syncs.sync(guard);
+    }
+
+    @Override
+    public int concurrentSyncs() {
+        return config.concurrentSyncs();
     }
 
     @Override
@@ -231,15 +234,20 @@ public final class LogStore implements KeyValueStore {
         if (guard.close()) {
             scans.closeSnapshots();
             memory.abandon();
+            // The background thread may still be preparing the next file.
             background.awaitAll();
-            syncs.close();
+            preallocator.discardNext();
+            spares.deleteAll();
+            background.awaitAll();
             try {
+                syncs.close();
                 saver.close();
                 if (savedIndex != null) {
                     savedIndex.close();
                 }
-                preallocator.close();
                 for (Segment segment : segments.all()) {
+                    // The next start would search the stale bytes for later batches.
+                    segment.dropStaleBytes();
                     segment.file.close();
                 }
             } catch (IOException e) {

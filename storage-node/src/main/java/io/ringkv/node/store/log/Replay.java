@@ -65,20 +65,19 @@ final class Replay {
             continues = next != null && read(next, SegmentHeader.BYTES, next.firstBatch());
         }
         for (SegmentHeader header : headers.values()) {
-            hasHole |= header.firstBatch() > lastBatch;
+            hasHole = hasHole
+                    || (header.firstBatch() > lastBatch
+                            && hasLaterBatch(header, SegmentHeader.BYTES));
             leftOver.add(Segment.name(header.number()));
         }
     }
 
     private void readHeader(String name, int number, int first) throws IOException {
         byte[] bytes = new byte[SegmentHeader.BYTES];
-        LogFile file = files.open(name);
         long size;
-        try {
+        try (LogFile file = files.open(name)) {
             file.read(ByteBuffer.wrap(bytes), 0);
             size = file.size();
-        } finally {
-            file.close();
         }
         boolean isInSavedIndex = segments.byNumber(number) != null;
         if (!SegmentHeader.isIntact(bytes)) {
@@ -89,7 +88,9 @@ final class Replay {
             return;
         }
         SegmentHeader header = SegmentHeader.decode(bytes);
-        if (header.storeId() != storeId || header.number() != number) {
+        // A spare file gets its header before its name.
+        if (header.storeId() != storeId
+                || (header.number() != number && header.kind() != SegmentHeader.SPARE)) {
             throw guard.corrupt(name + " belongs to another store, or was renamed");
         }
         if (header.kind() == SegmentHeader.LOG && number >= first) {
@@ -124,13 +125,14 @@ final class Replay {
         SegmentHeader next = successorOf(header.number());
         Segment segment = segments.byNumber(header.number());
         if (segment == null) {
-            segment = segments.add(header.number(), files.open(Segment.name(header.number())));
+            segment = segments.add(
+                    header.number(), files.open(Segment.name(header.number())), header.salt());
         }
         LogFile file = segment.file;
         long size = file.size();
         long limit = next == null ? size : Math.min(size, next.previousLength());
         segment.sealed = true;
-        BatchReader reader = new BatchReader(file, from, limit, buffer);
+        BatchReader reader = new BatchReader(file, segment.salt, from, limit, buffer);
         long expected = firstBatch;
         while (expected > lastBatch && reader.next() && reader.number() == expected) {
             logState.apply(reader.data(), reader.batch(), segment, reader.offset());
@@ -141,7 +143,7 @@ final class Replay {
         bytes += lastLength - from;
         segments.grew(segment, lastLength - segment.length);
         boolean isIntact = lastLength == (next == null ? size : next.previousLength());
-        hasHole |= !isIntact && hasLaterBatch(file, size);
+        hasHole |= !isIntact && hasLaterBatch(header, lastLength);
         return isIntact;
     }
 
@@ -149,22 +151,29 @@ final class Replay {
      * Whether an intact later batch lies beyond the end, which a crash of the process alone cannot cause. One that was
      * written before the missing batch was synced does not count, if it says so.
      */
-    private boolean hasLaterBatch(LogFile file, long size) throws IOException {
-        BatchReader rest = new BatchReader(file, lastLength, size, buffer);
-        while (size - rest.offset() >= Records.BATCH_HEADER_BYTES) {
-            if (!rest.next()) {
-                rest.skip(RowLocation.UNIT);
-            } else if (rest.number() > lastBatch
-                    && Records.syncedBefore(rest.data(), rest.batch()) > lastBatch) {
-                return true;
+    private boolean hasLaterBatch(SegmentHeader header, long from) throws IOException {
+        try (LogFile file = files.open(Segment.name(header.number()))) {
+            long size = file.size();
+            BatchReader rest = new BatchReader(file, header.salt(), from, size, buffer);
+            while (size - rest.offset() >= Records.BATCH_HEADER_BYTES) {
+                if (!rest.next()) {
+                    rest.skip(RowLocation.UNIT);
+                } else if (rest.number() > lastBatch
+                        && Records.syncedBefore(rest.data(), rest.batch()) > lastBatch) {
+                    return true;
+                }
             }
+            return false;
         }
-        return false;
     }
 
     /** Syncs the replayed segments and removes leftover files. Call it once the log is known to be undamaged. */
     void syncAndCleanUp() throws IOException {
         for (Segment segment : segments.all()) {
+            // The batches after a hole stay as its evidence, until the store is marked as suspect.
+            if (!hasHole) {
+                segment.dropStaleBytes();
+            }
             segment.file.force();
         }
         for (String name : leftOver) {

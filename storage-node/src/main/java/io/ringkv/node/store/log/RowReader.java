@@ -54,7 +54,7 @@ final class RowReader {
         } catch (IOException e) {
             throw guard.failed("read from the store", e);
         }
-        if (!Records.isIntact(data, 0, read, crc) || !isPutOf(data, key)) {
+        if (!Records.isIntact(data, 0, read, crc, segment.salt) || !isPutOf(data, key)) {
             throw guard.corrupt("the row of a key of slot " + key.slot + " is damaged in "
                     + Segment.name(segment.number) + " at " + RowLocation.offset(location));
         }

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keys are rewritten and deleted until segments have been cleaned and indexes saved. A crash just before any file
@@ -36,8 +35,10 @@ import java.util.concurrent.atomic.AtomicLong;
 @Tag("thorough")
 class CrashTest {
     private static final LogConfig TINY = LogConfigs.of(2_000, 8_000, 2, 64 << 20);
-    private static final LogConfig ZERO_FILLED = new LogConfig(
-            2_000, 8_000, 2, 64 << 20, new AtomicLong(), new AtomicLong(), 4_096, () -> 1);
+    private static final LogConfig ZERO_FILLED =
+            LogConfigs.forFrequentSyncs(2_000, 8_000, () -> false);
+    private static final LogConfig RECYCLING =
+            LogConfigs.forFrequentSyncs(2_000, 8_000, () -> true);
     private static final int WRITES = 700;
     private static final int KEYS = 60;
     private static final int SLOTS = 10;
@@ -127,6 +128,7 @@ class CrashTest {
             files.beforeEachChange(() -> {});
         }
         assertThat(files.names()).contains(IndexFormat.FILE).hasSizeLessThan(20);
+        assertThat(files.renamedSegments > 10).isEqualTo(config == RECYCLING);
     }
 
     private void assertRecovers(Crash crash) throws IOException {
@@ -190,6 +192,20 @@ class CrashTest {
     void a_zero_filled_store_recovers_from_a_power_cut_before_any_file_operation()
             throws IOException {
         config = ZERO_FILLED;
+        the_store_recovers_from_a_power_cut_before_any_file_operation();
+    }
+
+    @Test
+    @Tag("slow")
+    void a_recycling_store_recovers_from_a_kill_before_any_file_operation() throws IOException {
+        config = RECYCLING;
+        the_store_recovers_from_a_kill_before_any_file_operation();
+    }
+
+    @Test
+    void a_recycling_store_recovers_from_a_power_cut_before_any_file_operation()
+            throws IOException {
+        config = RECYCLING;
         the_store_recovers_from_a_power_cut_before_any_file_operation();
     }
 

@@ -1,6 +1,7 @@
 package io.ringkv.node.store.log;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /** Configures a store that shares neither its memory nor its disk. */
 final class LogConfigs {
@@ -16,6 +17,24 @@ final class LogConfigs {
                 new AtomicLong(),
                 new AtomicLong(),
                 0,
+                1,
+                () -> false,
+                () -> 1);
+    }
+
+    /** Configures a store for the default durability, with zeros ahead of batches of up to 256 bytes. */
+    static LogConfig forFrequentSyncs(
+            long segmentBytesMin, long segmentBytesMax, BooleanSupplier recycles) {
+        return new LogConfig(
+                segmentBytesMin,
+                segmentBytesMax,
+                2,
+                64 << 20,
+                new AtomicLong(),
+                new AtomicLong(),
+                4_096,
+                4,
+                recycles,
                 () -> 1);
     }
 }

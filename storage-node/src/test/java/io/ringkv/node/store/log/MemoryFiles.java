@@ -2,10 +2,12 @@ package io.ringkv.node.store.log;
 
 import io.ringkv.node.store.log.segment.LogFile;
 import io.ringkv.node.store.log.segment.LogFiles;
+import io.ringkv.node.store.log.segment.Segment;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +23,8 @@ final class MemoryFiles implements LogFiles {
 
     int reads;
     long bytesRead;
+    int openFiles;
+    int renamedSegments;
 
     /** A read of any file fails if it includes this position. */
     long unreadableAt = -1;
@@ -30,7 +34,10 @@ final class MemoryFiles implements LogFiles {
         private byte[] written = {};
         private byte[] synced = {};
 
-        /** Each page is either as it was last synced, or as it was last written. */
+        /** Whether the disk has dropped a write. Nothing after it becomes durable either. */
+        private boolean hasFailed;
+
+        /** Each page is as it was last synced, or as it was last written, or rarely torn between the two. */
         private MemoryFileContent afterPowerCut(SplittableRandom random) {
             MemoryFileContent survivor = new MemoryFileContent();
             boolean grew = written.length > synced.length && random.nextBoolean();
@@ -38,10 +45,11 @@ final class MemoryFiles implements LogFiles {
                     ? synced.length + random.nextInt(written.length - synced.length + 1)
                     : synced.length;
             survivor.written = Arrays.copyOf(synced, survivingLength);
-            for (int page = 0; page < survivingLength; page += PAGE_BYTES) {
+            for (int page = 0; !hasFailed && page < survivingLength; page += PAGE_BYTES) {
                 if (random.nextBoolean()) {
                     int end =
                             Math.min(page + PAGE_BYTES, Math.min(survivingLength, written.length));
+                    end -= random.nextInt(4) == 0 ? random.nextInt(PAGE_BYTES) : 0;
                     System.arraycopy(
                             written, page, survivor.written, page, Math.max(0, end - page));
                 }
@@ -61,11 +69,24 @@ final class MemoryFiles implements LogFiles {
     private final TreeMap<String, MemoryFileContent> names = new TreeMap<>();
     private final TreeMap<String, MemoryFileContent> syncedNames = new TreeMap<>();
     private Runnable beforeChange = () -> {};
+    private Runnable beforeForce = () -> {};
     private long bytesLeft = Long.MAX_VALUE;
 
     /** Calls this before each change of a file or of the directory. */
     void beforeEachChange(Runnable call) {
         beforeChange = call;
+    }
+
+    /** Calls this when the sync of a file has begun, and has not yet looked for errors. */
+    void beforeEachForce(Runnable call) {
+        beforeForce = call;
+    }
+
+    /** Drops all writes that are not synced. As in Linux, one sync of each open file reports that, and later ones succeed. */
+    void failUnsyncedWrites() {
+        for (MemoryFileContent content : names.values()) {
+            content.hasFailed |= !Arrays.equals(content.written, content.synced);
+        }
     }
 
     /** Accepts this many more bytes; after that, no write and no new file. */
@@ -129,6 +150,7 @@ final class MemoryFiles implements LogFiles {
         allocate(0);
         names.put(to, content(from));
         names.remove(from);
+        renamedSegments += Segment.numberOf(to) > 0 ? 1 : 0;
     }
 
     @Override
@@ -151,9 +173,13 @@ final class MemoryFiles implements LogFiles {
 
     private final class OpenMemoryFile implements LogFile {
         private final MemoryFileContent content;
+        private boolean hasSeenFailure;
+        private boolean isClosed;
 
         private OpenMemoryFile(MemoryFileContent content) {
             this.content = content;
+            this.hasSeenFailure = content.hasFailed;
+            openFiles++;
         }
 
         @Override
@@ -183,12 +209,36 @@ final class MemoryFiles implements LogFiles {
         }
 
         @Override
-        public void force() throws IOException {
+        public void truncate(long size) throws IOException {
             allocate(0);
-            content.synced = content.written.clone();
+            content.written = Arrays.copyOf(content.written, (int) Math.min(size, size()));
+            content.synced = Arrays.copyOf(
+                    content.synced, Math.min(content.synced.length, content.written.length));
         }
 
         @Override
-        public void close() {}
+        public void force() throws IOException {
+            allocate(0);
+            byte[] covered = content.written.clone();
+            byte[] syncedBefore = content.synced;
+            beforeForce.run();
+            if (isClosed) {
+                throw new ClosedChannelException();
+            }
+            if (content.hasFailed && !hasSeenFailure) {
+                hasSeenFailure = true;
+                throw new IOException("Input/output error");
+            }
+            // A sync that has overtaken this one has covered more.
+            if (!content.hasFailed && content.synced == syncedBefore) {
+                content.synced = covered;
+            }
+        }
+
+        @Override
+        public void close() {
+            openFiles -= isClosed ? 0 : 1;
+            isClosed = true;
+        }
     }
 }

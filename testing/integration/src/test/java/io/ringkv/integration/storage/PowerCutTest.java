@@ -6,16 +6,23 @@ import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.LargeCommandWriter;
 import io.ringkv.integration.harness.RealCluster;
 import io.ringkv.integration.harness.RealServer;
+import io.ringkv.integration.harness.RespWire;
 import io.ringkv.integration.harness.SimulatedMachines;
 import io.ringkv.integration.harness.Tool;
 import io.ringkv.integration.harness.Wire;
 import io.ringkv.integration.harness.Writers;
+import io.ringkv.node.store.log.segment.DiskFiles;
+import io.ringkv.node.store.log.segment.LogFile;
+import io.ringkv.node.store.log.segment.LogFiles;
+import io.ringkv.node.store.log.segment.SegmentHeader;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +50,16 @@ class PowerCutTest {
 
     @Test
     void byDefaultAStandaloneServerLosesNothingInAPowerCut() throws IOException {
+        cutPowerOfStandaloneServer(false);
+    }
+
+    @Test
+    @Tag("full")
+    void nothingIsLostInARecycledSegment() throws IOException {
+        cutPowerOfStandaloneServer(true);
+    }
+
+    private void cutPowerOfStandaloneServer(boolean inRecycledSegment) throws IOException {
         power = new SimulatedMachines();
         Path dir = Files.createTempDirectory("ringkv-power");
         power.prepare(dir, List.of("s1"));
@@ -59,6 +76,9 @@ class PowerCutTest {
         try {
             alone.get(0).start();
             awaitServing(alone.get(0));
+            if (inRecycledSegment) {
+                overwriteUntilRecycled(port, dir.resolve("s1/node/store"));
+            }
             try (Writers writers = new Writers(alone, 4, KEYS)) {
                 writers.awaitMore(2_000);
                 power.cut(alone);
@@ -67,12 +87,41 @@ class PowerCutTest {
                 awaitServing(alone.get(0));
 
                 assertThat(writers.check()).isEqualTo(KEYS);
+                assertThat(alone.get(0).logText()).doesNotContain(MAY_HAVE_LOST);
             }
         } finally {
             RealServer.abort(alone);
             power.close();
             Tool.delete(dir);
         }
+    }
+
+    private static void overwriteUntilRecycled(int port, Path store) throws IOException {
+        String megabyte = "v".repeat(1 << 20);
+        try (RespWire wire = new RespWire(port)) {
+            for (int written = 0; !isWritingRecycledSegment(store); written++) {
+                assertThat(written).as("megabytes without recycling").isLessThan(1_000);
+                assertThat(wire.call("SET", "large", megabyte)).startsWith("+OK");
+            }
+        }
+    }
+
+    private static boolean isWritingRecycledSegment(Path store) throws IOException {
+        LogFiles files = new DiskFiles(store);
+        boolean isRecycled = false;
+        for (String name : files.names()) {
+            byte[] bytes = new byte[SegmentHeader.BYTES];
+            try (LogFile file = files.open(name)) {
+                file.read(ByteBuffer.wrap(bytes), 0);
+            } catch (NoSuchFileException renamed) {
+                return false;
+            }
+            SegmentHeader header = SegmentHeader.decode(bytes);
+            if (SegmentHeader.isIntact(bytes) && header.kind() == SegmentHeader.LOG) {
+                isRecycled = header.salt() != 0;
+            }
+        }
+        return isRecycled;
     }
 
     private static void awaitServing(RealServer server) {

@@ -25,7 +25,8 @@ public final class DurableEffects {
     private List<Runnable> effectsAfterSync = new ArrayList<>();
     private long written;
     private long synced;
-    private boolean syncing;
+    private long lastRequested;
+    private int syncsInFlight;
     private long lastSyncAt;
 
     public DurableEffects(Rows rows, NodeDisk disk, NodeConfig config) {
@@ -81,16 +82,18 @@ public final class DurableEffects {
     }
 
     private void startSync(long now) {
-        if (!syncing && written > synced) {
-            syncing = true;
+        if (written > lastRequested && syncsInFlight < disk.concurrentSyncs()) {
+            syncsInFlight++;
+            lastRequested = written;
             lastSyncAt = now;
             disk.sync(written);
         }
     }
 
+    /** A sync covers all earlier batches, so it need not wait for the syncs that it has overtaken. */
     public void synced(long now, long batch) {
-        syncing = false;
-        synced = batch;
+        syncsInFlight--;
+        synced = Math.max(synced, batch);
         while (!waiting.isEmpty() && waiting.peek().batch <= batch) {
             run(waiting.remove().effects);
         }

@@ -10,6 +10,7 @@ public final class BatchReader {
     private static final int HEADER_READ_BYTES = 4 << 10;
 
     private final LogFile file;
+    private final int salt;
     private final long limit;
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer buffer;
@@ -22,8 +23,9 @@ public final class BatchReader {
     private int length;
 
     /** @param limit the valid length of the file */
-    public BatchReader(LogFile file, long from, long limit, ByteBuffer buffer) {
+    public BatchReader(LogFile file, int salt, long from, long limit, ByteBuffer buffer) {
         this.file = file;
+        this.salt = salt;
         this.at = from;
         this.limit = limit;
         this.buffer = buffer;
@@ -38,7 +40,7 @@ public final class BatchReader {
         int announced = nextLength(BUFFER_BYTES);
         if (announced < 0
                 || !ensureBuffered(announced, BUFFER_BYTES)
-                || !Records.areIntact(data, begin, crc)) {
+                || !Records.areIntact(data, begin, crc, salt)) {
             return false;
         }
         length = announced;
@@ -54,7 +56,7 @@ public final class BatchReader {
         begin += length;
         length = 0;
         if (!ensureBuffered(Records.BATCH_HEADER_BYTES, readAheadBytes)
-                || !Records.isBatchHeader(data, begin, crc)) {
+                || !Records.isBatchHeader(data, begin, crc, salt)) {
             return -1;
         }
         int announced = Records.batchLength(data, begin);

@@ -91,6 +91,11 @@ public record DiskFiles(Path directory) implements LogFiles {
         }
 
         @Override
+        public void truncate(long size) throws IOException {
+            channel.truncate(size);
+        }
+
+        @Override
         public void force() throws IOException {
             channel.force(false);
         }

@@ -9,25 +9,31 @@ import java.nio.ByteBuffer;
  */
 public final class FileAppender {
     private static final int BUFFER_BYTES = 256 << 10;
+    private static final int PAGE_BYTES = 4 << 10;
+    private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
 
-    /** Writes a short header, which may be empty, and then the data. */
-    public void write(
-            LogFile file, long at, byte[] header, int headerBytes, byte[] data, int length)
+    /**
+     * Writes a short header, which may be empty, and then the data at the end of a segment. Overwriting part of a page that is
+     * not cached would read it from the disk first. So writes end at page boundaries, in a recycled file also the last one.
+     */
+    public void append(Segment segment, byte[] header, int headerBytes, byte[] data, int length)
             throws IOException {
-        buffer.clear().put(header, 0, headerBytes);
-        long next = at;
-        int from = 0;
-        do {
+        long at = segment.length;
+        buffer.clear().limit(BUFFER_BYTES - (int) (at % PAGE_BYTES)).put(header, 0, headerBytes);
+        for (int from = 0; from < length; buffer.clear()) {
             int part = Math.min(buffer.remaining(), length - from);
-            buffer.put(data, from, part).flip();
-            int bytes = buffer.limit();
-            file.write(buffer, next);
-            next += bytes;
+            buffer.put(data, from, part);
             from += part;
-            buffer.clear();
-        } while (from < length);
+            long end = at + buffer.position();
+            int rest = (int) (-end & PAGE_BYTES - 1);
+            if (end + rest <= segment.recycledBytes && end + rest - PAGE_BYTES >= at) {
+                buffer.put(ZEROS, 0, rest);
+            }
+            segment.file.write(buffer.flip(), at);
+            at = end;
+        }
     }
 
     /** @param length at most 256 KiB */

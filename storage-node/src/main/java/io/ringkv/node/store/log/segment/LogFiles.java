@@ -9,7 +9,7 @@ public interface LogFiles {
     /** Returns the names of all files. */
     List<String> names() throws IOException;
 
-    /** Opens a file to read it. */
+    /** Opens a file that exists. */
     LogFile open(String name) throws IOException;
 
     /** Makes a new, empty file. An old one of this name is replaced. */

@@ -6,24 +6,31 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Makes the log durable. One thread adds segments and records what it has written, and another thread may sync. */
+/** Makes the log durable. One thread adds segments and records what it has written, and any threads may sync. */
 public final class LogSyncer {
     private final LogFiles files;
     private final SyncMark mark;
-    private final Queue<Segment> unsynced = new ConcurrentLinkedQueue<>();
+    private final int concurrentSyncs;
+    private final Semaphore permits;
+    private final Queue<UnsyncedSegment> unsynced = new ConcurrentLinkedQueue<>();
+    private final AtomicLong synced;
     private volatile long written;
-    private volatile long synced;
 
-    public LogSyncer(LogFiles files, SyncMark mark) {
+    /** @param concurrentSyncs how many syncs may be in flight; further ones wait */
+    public LogSyncer(LogFiles files, SyncMark mark, int concurrentSyncs) {
         this.files = files;
         this.mark = mark;
-        this.synced = mark.number();
+        this.concurrentSyncs = concurrentSyncs;
+        this.permits = new Semaphore(concurrentSyncs, true);
+        this.synced = new AtomicLong(mark.number());
     }
 
     /** Call this method before the first write to the segment. */
-    public void add(Segment segment) {
-        unsynced.add(segment);
+    public void add(Segment segment) throws IOException {
+        unsynced.add(UnsyncedSegment.open(files, segment, concurrentSyncs));
     }
 
     /** Records that all batches up to this one are written. */
@@ -31,41 +38,47 @@ public final class LogSyncer {
         written = batch;
     }
 
-    /**
-     * @param guard checked again here, because the store may have failed or closed while this call waited for the
-     *     lock
-     */
-    public synchronized void sync(StoreGuard guard) throws IOException {
-        guard.check();
-        long batch = written;
-        if (batch <= mark.number()) {
-            return;
-        }
-        Iterator<Segment> segments = unsynced.iterator();
-        while (segments.hasNext()) {
-            Segment segment = segments.next();
-            // Read before the fsync. Otherwise a write between the fsync and the seal would count
-            // as synced.
-            boolean sealed = segment.sealed;
-            segment.file.force();
-            if (!segment.directorySynced) {
-                files.sync();
-                segment.directorySynced = true;
+    /** @param guard gets a failure before the next sync may start, which then fails too */
+    public void sync(StoreGuard guard) {
+        permits.acquireUninterruptibly();
+        try {
+            guard.check();
+            long batch = written;
+            if (batch > synced.get()) {
+                syncSegments();
+                synced.accumulateAndGet(batch, Math::max);
+                mark.raiseTo(batch);
             }
-            if (sealed) {
+        } catch (IOException e) {
+            throw guard.failed("sync the store", e);
+        } finally {
+            permits.release();
+        }
+    }
+
+    private void syncSegments() throws IOException {
+        Iterator<UnsyncedSegment> segments = unsynced.iterator();
+        while (segments.hasNext()) {
+            if (segments.next().sync()) {
                 segments.remove();
             }
         }
-        synced = batch;
-        mark.raiseTo(batch);
     }
 
     /** Returns the last durable batch, without waiting for a sync. */
     public long synced() {
-        return synced;
+        return synced.get();
     }
 
-    public synchronized void close() {
-        mark.close();
+    /** Waits for the syncs in flight. The guard must refuse further ones already. */
+    public void close() throws IOException {
+        permits.acquireUninterruptibly(concurrentSyncs);
+        try (mark) {
+            for (UnsyncedSegment segment : unsynced) {
+                segment.close();
+            }
+        } finally {
+            permits.release(concurrentSyncs);
+        }
     }
 }

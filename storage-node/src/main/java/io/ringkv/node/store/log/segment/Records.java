@@ -12,6 +12,7 @@ import java.util.zip.CRC32C;
  * <li>A record is {@code checksum of what follows 4 | row length 4 | key length 2 | slot 2 | space 1 | change flags 1 |
  * 0 2}, then key and row, and zeros up to a multiple of 8.
  * <li>A record without change flags has the number of the last synced batch as its key.
+ * <li>In a file, each checksum is XORed with the {@link #salt} of the segment.
  * </ul>
  */
 public final class Records {
@@ -29,6 +30,7 @@ public final class Records {
     public static final int UNLIST = 8;
 
     private static final int MAGIC = 0x31564b52;
+    private static final int BATCH_CHECKSUM_AT = 20;
 
     private Records() {}
 
@@ -100,15 +102,40 @@ public final class Records {
         return (int) crc.getValue();
     }
 
+    /**
+     * Returns the salt of a segment in a recycled file. It differs from 0, which is the salt of a new file, and from that of
+     * every other segment. So stale records never complete a torn batch. Clients cannot know it, so neither does a stale
+     * value that looks like a batch.
+     */
+    static int salt(long storeId, int segment) {
+        return ((int) storeId | Integer.MIN_VALUE) ^ segment;
+    }
+
+    /** Adds a salt to the checksums of the batch at the start of the array, or removes it. */
+    public static void toggleBatchSalt(byte[] data, int salt) {
+        if (salt != 0) {
+            toggleSalt(data, BATCH_CHECKSUM_AT, salt);
+            int end = batchLength(data, 0);
+            for (int record = BATCH_HEADER_BYTES; record < end; record += size(data, record)) {
+                toggleSalt(data, record, salt);
+            }
+        }
+    }
+
+    /** Adds a salt to the checksum at this offset, such as that of a record, or removes it. */
+    public static void toggleSalt(byte[] data, int at, int salt) {
+        LittleEndian.putInt(data, at, LittleEndian.getInt(data, at) ^ salt);
+    }
+
     /** Whether an intact record starts at this offset and ends before {@code end}. */
-    public static boolean isIntact(byte[] data, int record, int end, CRC32C crc) {
+    public static boolean isIntact(byte[] data, int record, int end, CRC32C crc, int salt) {
         if (end - record < HEADER_BYTES) {
             return false;
         }
         int rowLength = rowLength(data, record);
         return rowLength >= 0
                 && size(keyLength(data, record), rowLength) <= end - record
-                && LittleEndian.getInt(data, record) == checksum(data, record, crc);
+                && LittleEndian.getInt(data, record) == (checksum(data, record, crc) ^ salt);
     }
 
     public static void putBatchHeader(
@@ -117,12 +144,14 @@ public final class Records {
         LittleEndian.putInt(data, batch + 4, length);
         LittleEndian.putLong(data, batch + 8, number);
         LittleEndian.putInt(data, batch + 16, records);
-        LittleEndian.putInt(data, batch + 20, crcOf(data, batch, 20, crc));
+        LittleEndian.putInt(
+                data, batch + BATCH_CHECKSUM_AT, crcOf(data, batch, BATCH_CHECKSUM_AT, crc));
     }
 
-    static boolean isBatchHeader(byte[] data, int batch, CRC32C crc) {
+    static boolean isBatchHeader(byte[] data, int batch, CRC32C crc, int salt) {
         return LittleEndian.getInt(data, batch) == MAGIC
-                && LittleEndian.getInt(data, batch + 20) == crcOf(data, batch, 20, crc);
+                && LittleEndian.getInt(data, batch + BATCH_CHECKSUM_AT)
+                        == (crcOf(data, batch, BATCH_CHECKSUM_AT, crc) ^ salt);
     }
 
     public static int batchLength(byte[] data, int batch) {
@@ -145,11 +174,11 @@ public final class Records {
     }
 
     /** Whether all records of a batch are intact and fill it exactly. */
-    static boolean areIntact(byte[] data, int batch, CRC32C crc) {
+    static boolean areIntact(byte[] data, int batch, CRC32C crc, int salt) {
         int end = batch + batchLength(data, batch);
         int record = batch + BATCH_HEADER_BYTES;
         for (int left = LittleEndian.getInt(data, batch + 16); left > 0; left--) {
-            if (!isIntact(data, record, end, crc)) {
+            if (!isIntact(data, record, end, crc, salt)) {
                 return false;
             }
             record += size(data, record);

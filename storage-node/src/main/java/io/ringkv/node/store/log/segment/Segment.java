@@ -1,5 +1,6 @@
 package io.ringkv.node.store.log.segment;
 
+import java.io.IOException;
 import java.util.Locale;
 
 /** One file of rows. Except for the file itself, only the writer thread uses it. */
@@ -12,6 +13,15 @@ public final class Segment {
     public final int handle;
     public final int number;
     public final LogFile file;
+
+    /** Is part of each checksum in the file; see {@link Records#salt}. It is 0 unless the file is recycled. */
+    public final int salt;
+
+    /** How many stale bytes the file is known to have had when this process recycled it; 0 otherwise. */
+    public long recycledBytes;
+
+    /** Whether compaction could not read the file, which is then not recycled. */
+    public boolean isDamaged;
 
     /** The valid length of the file. */
     public long length;
@@ -32,17 +42,15 @@ public final class Segment {
 
     public long cursorsOpenedBefore;
 
-    /** Whether the file's directory entry is durable. Only a sync of the log uses it. */
-    boolean directorySynced;
-
     /** Whether all of a sealed segment is durable. Only the background thread uses it. */
     public boolean durable;
 
     /** @param handle stands for the segment in a {@link RowLocation} */
-    Segment(int handle, int number, LogFile file) {
+    Segment(int handle, int number, LogFile file, int salt) {
         this.handle = handle;
         this.number = number;
         this.file = file;
+        this.salt = salt;
     }
 
     /** @param sign 1 for a row that becomes live, and -1 for one that dies */
@@ -64,6 +72,13 @@ public final class Segment {
             }
         }
         return false;
+    }
+
+    /** Frees what follows the valid part of a recycled file. Call this method only if nothing more is written to it. */
+    public void dropStaleBytes() throws IOException {
+        if (salt != 0) {
+            file.truncate(length);
+        }
     }
 
     void emptied(int saves, long cursors) {

@@ -4,9 +4,9 @@ import java.util.zip.CRC32C;
 
 /**
  * The first 48 bytes of a segment: {@code RKSG 4 | format 2 | kind 1 | 0 1 | store id 8 | number 4 | previous segment
- * of the log 4 | valid length of that segment 8 | number of the first batch 8 | 0 4 | header checksum 4}.
+ * of the log 4 | valid length of that segment 8 | number of the first batch 8 | salt 4 | header checksum 4}.
  *
- * @param kind {@link #LOG}, or {@link #CLEANED} for the output of compaction
+ * @param kind {@link #LOG}, {@link #CLEANED} for the output of compaction, or {@link #SPARE} for a file without rows
  * @param previousSegment 0 for the first segment of the log
  */
 public record SegmentHeader(
@@ -15,10 +15,12 @@ public record SegmentHeader(
         int number,
         int previousSegment,
         long previousLength,
-        long firstBatch) {
+        long firstBatch,
+        int salt) {
     public static final int BYTES = 48;
     public static final int LOG = 1;
     public static final int CLEANED = 2;
+    public static final int SPARE = 3;
 
     private static final int MAGIC = 0x47534b52;
     private static final int FORMAT = 1;
@@ -32,7 +34,7 @@ public record SegmentHeader(
         LittleEndian.putInt(to, 20, previousSegment);
         LittleEndian.putLong(to, 24, previousLength);
         LittleEndian.putLong(to, 32, firstBatch);
-        LittleEndian.putInt(to, 40, 0);
+        LittleEndian.putInt(to, 40, salt);
         LittleEndian.putInt(to, 44, checksum(to));
     }
 
@@ -50,7 +52,8 @@ public record SegmentHeader(
                 LittleEndian.getInt(from, 16),
                 LittleEndian.getInt(from, 20),
                 LittleEndian.getLong(from, 24),
-                LittleEndian.getLong(from, 32));
+                LittleEndian.getLong(from, 32),
+                LittleEndian.getInt(from, 40));
     }
 
     private static int checksum(byte[] header) {

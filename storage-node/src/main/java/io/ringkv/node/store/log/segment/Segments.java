@@ -29,7 +29,7 @@ public final class Segments {
     }
 
     /** Adds an empty segment. */
-    public Segment add(int number, LogFile file) {
+    public Segment add(int number, LogFile file, int salt) {
         int handle = 0;
         while (handle < byHandle.length && byHandle[handle] != null) {
             handle++;
@@ -37,21 +37,21 @@ public final class Segments {
         if (handle == byHandle.length) {
             byHandle = Arrays.copyOf(byHandle, 2 * handle);
         }
-        return add(handle, number, file);
+        return add(handle, number, file, salt);
     }
 
-    private Segment add(int handle, int number, LogFile file) {
-        Segment added = new Segment(handle, number, file);
+    private Segment add(int handle, int number, LogFile file, int salt) {
+        Segment added = new Segment(handle, number, file, salt);
         byHandle[handle] = added;
         return added;
     }
 
     /** Adds a segment with the handle that it had before the restart. */
-    public Segment restore(int handle, int number, LogFile file, long length) {
+    public Segment restore(int handle, int number, LogFile file, int salt, long length) {
         if (handle >= byHandle.length) {
             byHandle = Arrays.copyOf(byHandle, Math.max(2 * byHandle.length, handle + 1));
         }
-        Segment restored = add(handle, number, file);
+        Segment restored = add(handle, number, file, salt);
         grew(restored, length);
         return restored;
     }

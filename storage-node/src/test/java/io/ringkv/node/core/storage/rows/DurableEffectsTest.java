@@ -21,6 +21,7 @@ class DurableEffectsTest {
     private final Rows rows = new Rows(new MemoryStore(), 1 << 20);
     private final List<Long> syncs = new ArrayList<>();
     private final List<String> released = new ArrayList<>();
+    private int concurrentSyncs = 1;
 
     private DurableEffects durableEffects(Durability durability) {
         NodeDisk disk = new NodeDisk() {
@@ -46,6 +47,11 @@ class DurableEffectsTest {
             public void sync(long batch) {
                 syncs.add(batch);
             }
+
+            @Override
+            public int concurrentSyncs() {
+                return concurrentSyncs;
+            }
         };
         return new DurableEffects(rows, disk, TestConfigs.of(List.of(), "", durability));
     }
@@ -69,6 +75,28 @@ class DurableEffectsTest {
         assertThat(syncs).containsExactly(1L, 2L);
         durableEffects.synced(3 * MS, 2);
         assertThat(released).containsExactly("a", "b");
+    }
+
+    @Test
+    void overlapping_syncs_are_limited_and_may_complete_in_any_order() {
+        concurrentSyncs = 2;
+        DurableEffects durableEffects = durableEffects(Durability.FSYNC);
+        for (String effect : List.of("a", "b", "c", "d")) {
+            write(durableEffects, effect);
+            durableEffects.endTurn(0);
+        }
+        assertThat(syncs).containsExactly(1L, 2L);
+
+        durableEffects.synced(MS, 2);
+        assertThat(released).containsExactly("a", "b");
+        assertThat(syncs).containsExactly(1L, 2L, 4L);
+
+        durableEffects.synced(MS, 4);
+        durableEffects.synced(MS, 1);
+        durableEffects.afterTurn(() -> released.add("nothing new"));
+        durableEffects.endTurn(MS);
+        assertThat(released).containsExactly("a", "b", "c", "d", "nothing new");
+        assertThat(syncs).hasSize(3);
     }
 
     @Test
