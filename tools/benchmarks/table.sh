@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Prints the main table of docs/reference/performance.md: valkey-benchmark with 50 connections against RingKV with default
-# options and a peer (Valkey with appendfsync always), as medians of interleaved pairs. It takes about 15 minutes.
-# Usage: tools/benchmarks/table.sh [pairs] [seconds a run] [pattern]. The pattern selects rows, as in 'one server.*GET'.
-# Needs a built checkout, and valkey-server, valkey-cli, valkey-benchmark 9 and kvrocks (conda-forge has them).
+# Prints the main table of docs/reference/performance.md: valkey-benchmark against RingKV with default options, a peer
+# (Valkey with appendfsync always) and Valkey with everysec, as medians of interleaved runs. It takes about 20 minutes.
+# Usage: tools/benchmarks/table.sh [runs] [seconds a run] [pattern]. The pattern selects rows, as in 'one server.*GET'.
+# Needs a built checkout, cc, and valkey-server, valkey-cli, valkey-benchmark 9 and kvrocks (conda-forge has them).
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-pairs=${1:-5} seconds=${2:-1} pattern=${3:-.}
-ringkv_port=5701 peer_port=6390
+runs=${1:-5} seconds=${2:-1} pattern=${3:-.}
+ringkv_port=5701 peer_port=6390 timer_port=6395
 work=$(mktemp -d)
 . tools/benchmarks/measure.sh
-running="" ringkv_pids="" peer_pids=""
+running="" ringkv_pids="" peer_pids="" timer_pids=""
 
 # ---- servers
 
@@ -19,7 +19,7 @@ stop() {
     [ -z "$(jobs -p)" ] || kill $(jobs -p)
     wait
     rm -rf "${work:?}"/*
-    ringkv_pids="" peer_pids=""
+    ringkv_pids="" peer_pids="" timer_pids=""
 }
 trap 'stop; rmdir "$work"' EXIT
 
@@ -44,18 +44,40 @@ quickstart() {
     ringkv_pids=$(sed -n 's/^pid=//p' "$work"/quickstart/*/process)
 }
 
+# Arguments: the variable that collects the process ids, port, appendfsync, further options.
 valkey() {
-    mkdir "$work/$1"
-    valkey-server --bind 127.0.0.1 --port "$1" --dir "$work/$1" --appendonly yes --appendfsync "$appendfsync" "${@:2}" >"$work/$1.log" &
-    peer_pids+=" $!"
+    mkdir "$work/$2"
+    valkey-server --bind 127.0.0.1 --port "$2" --dir "$work/$2" --appendonly yes --appendfsync "${@:3}" >"$work/$2.log" &
+    declare -g "$1+= $!"
 }
 
-has_replicas() { [ "$(valkey-cli -p $peer_port info replication | grep -c state=online)" = 2 ]; }
+has_replicas() { [ "$(valkey-cli -p "$1" info replication | grep -c state=online)" = 2 ]; }
+
+replicated_valkey() {
+    valkey "$@"
+    for i in 1 2; do valkey "$1" $(($2 + i)) "$3" --replicaof 127.0.0.1 "$2"; done
+    await 'the replicas of Valkey' has_replicas "$2"
+}
+
+# Builds a library that makes each sync of a process take a millisecond longer.
+build_slow_sync() {
+    cc -shared -fPIC -o "$work/slow-sync.so" -x c - <<'END'
+#include <sys/syscall.h>
+#include <unistd.h>
+int fdatasync(int file) { usleep(1000); return syscall(SYS_fdatasync, file); }
+int fsync(int file) { usleep(1000); return syscall(SYS_fsync, file); }
+END
+}
 
 start() {
     case $1 in
-        'one server') server && valkey $peer_port ;;
-        'one server, on a timer') server --durability interval && valkey $peer_port --appendfsync everysec ;;
+        'one server') server && valkey peer_pids $peer_port $appendfsync && valkey timer_pids $timer_port everysec ;;
+        'one server, on a timer') server --durability interval && valkey peer_pids $peer_port everysec ;;
+        'one server, slow disk')
+            build_slow_sync
+            LD_PRELOAD=$work/slow-sync.so server
+            LD_PRELOAD=$work/slow-sync.so valkey peer_pids $peer_port $appendfsync
+            ;;
         'one server, beside Kvrocks')
             server --durability interval
             kvrocks --bind 127.0.0.1 --port $peer_port --dir "$work/kvrocks" >"$work/kvrocks.log" 2>&1 &
@@ -63,16 +85,16 @@ start() {
             ;;
         'three nodes')
             quickstart
-            valkey $peer_port
-            for i in 1 2; do valkey $((peer_port + i)) --replicaof 127.0.0.1 $peer_port; done
-            await 'the replicas of Valkey' has_replicas
+            replicated_valkey peer_pids $peer_port $appendfsync
+            replicated_valkey timer_pids $timer_port everysec
             ;;
     esac
-    await RingKV valkey-cli -e -p $ringkv_port set ready yes
-    await 'the peer' valkey-cli -e -p $peer_port set ready yes
+    for port in $(ports); do await "the server on port $port" valkey-cli -e -p "$port" set ready yes; done
     # The optimizing compiler finishes the paths that all commands share.
     valkey-benchmark -p $ringkv_port -t set,get -r 100000 -P 16 --duration $((6 * $(wc -w <<<"$ringkv_pids"))) >/dev/null
 }
+
+ports() { echo $ringkv_port $peer_port ${timer_pids:+$timer_port}; }
 
 # ---- measuring
 
@@ -87,67 +109,77 @@ run() {
         printf \"%d %.1f\n\", rate, ($(ticks "$1") - $before) * 1e6 / $(getconf CLK_TCK) / rate / $seconds }"
 }
 
-# Returns whether a row is selected, and then starts its servers unless they run. Arguments: setup, title, depth.
+# Returns whether a row is selected, and then starts its servers unless they run. Arguments: setup, title, load.
 prepare() {
     [[ "$1 | $2 | $3" =~ $pattern ]] || return
     [ "$running" = "$1" ] || { stop && start "$1"; } || exit
     running=$1
 }
 
-# Prints a row from the commands in the arrays "ours" and "theirs". Arguments: setup, title, depth.
+ratio_to() { awk "BEGIN {printf \"%.2f\", $(median ours 1) / $(median "$1" 1)}"; }
+
+# Prints a row from the commands in the arrays "ours", "theirs" and "on_timer", which may be empty. Arguments: setup, title, load.
 compare() {
     # Each new command makes the JVMs compile again.
     for _ in $(seq $((3 + 2 * $(wc -w <<<"$ringkv_pids")))); do "${ours[@]}" >/dev/null; done
     "${theirs[@]}" >/dev/null
-    rm -f "$work/ours" "$work/theirs"
-    for _ in $(seq "$pairs"); do
+    "${on_timer[@]}" >/dev/null
+    rm -f "$work"/{ours,theirs,on_timer}
+    for _ in $(seq "$runs"); do
         "${ours[@]}" >>"$work/ours"
         "${theirs[@]}" >>"$work/theirs"
+        "${on_timer[@]}" >>"$work/on_timer"
     done
-    printf '| %s | %s | %s | %s | %s | %.2f | %s / %s |\n' "$1" "$2" "$3" "$(median ours 1)" "$(median theirs 1)" \
-        "$(awk "BEGIN {print $(median ours 1) / $(median theirs 1)}")" "$(median ours 2)" "$(median theirs 2)"
+    printf '| %s | %s | %s | %s | %s | %s | %s / %s |\n' "$1" "$2" "$3" "$(median ours 1)" "$(ratio_to theirs)" \
+        "$([ ! -s "$work/on_timer" ] || ratio_to on_timer)" "$(median ours 2)" "$(median theirs 2)"
 }
 
-# Arguments: setup, title, depth, command, number of keys or elements, bytes of a value.
+# Arguments: setup, title, load as in "50 × 16", command, number of keys or elements, bytes of a value.
 row() {
     prepare "$1" "$2" "$3" || return 0
-    local port options=(-r "${5:-100000}" -d "${6:-3}")
-    for port in $ringkv_port $peer_port; do
-        [[ $4 != *get ]] || valkey-benchmark -p "$port" -t set "${options[@]}" -n "${5:-100000}" --sequential -P "$3" &>/dev/null
+    local port options=(-c "${3%% *}" -P "${3##* }" -r "${5:-100000}" -d "${6:-3}")
+    for port in $(ports); do
+        [[ $4 != *get ]] || valkey-benchmark -p "$port" -t set "${options[@]}" -n "${5:-100000}" --sequential &>/dev/null
     done
-    ours=(run "$ringkv_pids" 1 -p "$ringkv_port" -t "$4" -P "$3" "${options[@]}")
-    theirs=(run "$peer_pids" 1 -p "$peer_port" -t "$4" -P "$3" "${options[@]}")
+    ours=(run "$ringkv_pids" 1 -p "$ringkv_port" -t "$4" "${options[@]}")
+    theirs=(run "$peer_pids" 1 -p "$peer_port" -t "$4" "${options[@]}")
+    on_timer=()
+    [ -z "$timer_pids" ] || on_timer=(run "$timer_pids" 1 -p "$timer_port" -t "$4" "${options[@]}")
     compare "$@"
     # Later rows would pay for it in each rewrite of Valkey's log.
-    for port in $ringkv_port $peer_port; do valkey-cli -p "$port" del mylist >/dev/null; done
+    for port in $(ports); do valkey-cli -p "$port" del mylist >/dev/null; done
 }
 
 # A cluster client beside a client of Valkey that ends each pipeline with WAIT 1. Argument: depth.
 row_of_cluster_client() {
     local title='`SET`, cluster client, beside `WAIT 1`' set=(SET 'key:{tag}:__rand_int__' __data__)
-    prepare 'three nodes' "$title" "$1" || return 0
+    prepare 'three nodes' "$title" "50 × $1" || return 0
     ours=(run "$ringkv_pids" 1 -p $((ringkv_port + 10000)) --cluster -r 100000 -P "$1" -- "${set[@]}")
     theirs=(run "$peer_pids" "$1 / ($1 + 1)" -p "$peer_port" -r 100000 -- "$1" "${set[@]}" ';' WAIT 1 0)
-    compare 'three nodes' "$title" "$@"
+    on_timer=()
+    compare 'three nodes' "$title" "50 × $1"
 }
 
 # ---- the table
 
-echo '| setup | work | depth | RingKV, ops/s | peer, ops/s | ratio | CPU, µs |'
+echo '| setup | work | connections × depth | ops/s | relative to the peer | to `everysec` | CPU of RingKV and the peer, µs |'
 echo '|---|---|---|---|---|---|---|'
-for depth in 1 16; do
-    for command in set get; do row 'one server' "\`${command^^}\`" $depth $command; done
+for load in '50 × 16' '50 × 1'; do
+    for command in set get; do row 'one server' "\`${command^^}\`" "$load" $command; done
 done
-for command in incr hset lpush sadd zadd; do row 'one server' "\`${command^^}\`" 16 $command; done
-for command in mset mget; do row 'one server' "\`${command^^}\` of ten keys" 16 $command; done
-for depth in 16 1; do
-    for command in set get; do row 'one server' "\`${command^^}\`, a million keys" $depth $command 1000000; done
+for load in '1 × 1' '500 × 1'; do row 'one server' '`SET`' "$load" set; done
+for command in incr hset lpush sadd zadd; do row 'one server' "\`${command^^}\`" '50 × 16' $command; done
+for command in mset mget; do row 'one server' "\`${command^^}\` of ten keys" '50 × 16' $command; done
+for load in '50 × 16' '50 × 1'; do
+    for command in set get; do row 'one server' "\`${command^^}\`, a million keys" "$load" $command 1000000; done
 done
-for command in set get; do row 'one server' "\`${command^^}\`, 10 kB" 1 $command 10000 10000; done
-for command in set get; do row 'one server' "\`${command^^}\`, 1 MB" 1 $command 100 1000000; done
-for depth in 1 16; do row 'one server, on a timer' '`SET`' $depth set; done
-for command in set get; do row 'one server, beside Kvrocks' "\`${command^^}\`" 16 $command; done
-for depth in 1 16; do
-    for command in set get; do row 'three nodes' "\`${command^^}\`" $depth $command; done
+for command in set get; do row 'one server' "\`${command^^}\`, 10 kB" '50 × 1' $command 10000 10000; done
+for command in set get; do row 'one server' "\`${command^^}\`, 1 MB" '50 × 1' $command 100 1000000; done
+for load in '50 × 16' '50 × 1' '1 × 1'; do row 'one server, slow disk' '`SET`' "$load" set; done
+for load in '50 × 16' '50 × 1'; do row 'one server, on a timer' '`SET`' "$load" set; done
+for command in set get; do row 'one server, beside Kvrocks' "\`${command^^}\`" '50 × 16' $command; done
+for load in '50 × 16' '50 × 1'; do
+    for command in set get; do row 'three nodes' "\`${command^^}\`" "$load" $command; done
 done
-for depth in 1 16; do row_of_cluster_client $depth; done
+row 'three nodes' '`SET`' '1 × 1' set
+for depth in 16 1; do row_of_cluster_client $depth; done
