@@ -9,7 +9,11 @@ public final class DaemonThreads {
 
     /** Returns a thread that has not been started. */
     public static Thread create(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
+        return create(Thread.currentThread().getThreadGroup(), name, work);
+    }
+
+    public static Thread create(ThreadGroup group, String name, Runnable work) {
+        Thread thread = new Thread(group, work, name);
         thread.setDaemon(true);
         return thread;
     }

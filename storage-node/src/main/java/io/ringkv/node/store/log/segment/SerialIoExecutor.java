@@ -19,15 +19,19 @@ public final class SerialIoExecutor {
         this.executor = executor;
     }
 
-    /** Returns a single-thread executor whose thread exits soon when it is idle, so it needs no shutdown. */
+    /**
+     * Returns a single-thread executor whose thread exits soon when it is idle, so it needs no shutdown. The thread is in the
+     * caller's group, whoever submits the work, because an embedded cluster waits for its group when it closes.
+     */
     public static Executor thread() {
+        ThreadGroup group = Thread.currentThread().getThreadGroup();
         ThreadPoolExecutor thread = new ThreadPoolExecutor(
                 1,
                 1,
                 200,
                 TimeUnit.MILLISECONDS,
                 new LinkedBlockingQueue<>(),
-                work -> DaemonThreads.create("store", work));
+                work -> DaemonThreads.create(group, "store", work));
         thread.allowCoreThreadTimeOut(true);
         return thread;
     }
