@@ -328,7 +328,7 @@ final class AcceptedConnection extends PausableConnection {
         if (draining()) {
             bytes.skipBytes(bytes.readableBytes());
         } else if (!closing()) {
-            pause(true);
+            pause();
         }
     }
 
@@ -487,7 +487,7 @@ final class AcceptedConnection extends PausableConnection {
         if (truncated != null) {
             refuse(truncated);
         } else if (!draining() && negotiator.codec().isPaused()) {
-            pause(true);
+            pause();
             return;
         }
         closeAfterReplies();

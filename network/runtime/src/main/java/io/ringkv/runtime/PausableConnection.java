@@ -109,13 +109,11 @@ abstract class PausableConnection extends Connection {
         checkResume();
     }
 
-    final void pause(boolean on) {
-        paused = on;
+    final void pause() {
+        paused = true;
         readsAhead = false;
         updateAutoRead();
-        if (on) {
-            scheduleFlush();
-        }
+        scheduleFlush();
     }
 
     private void updateAutoRead() {
@@ -169,9 +167,13 @@ abstract class PausableConnection extends Connection {
     /** Resumes with the requests that are already buffered, because no read event will announce them. */
     final void resumeIfPossible() {
         if (paused && !mustPause()) {
-            pause(false);
+            paused = false;
+            readsAhead = false;
             decodeMore();
             decodeReadAhead();
+            // Not earlier, because the next request may pause again, and each change is a system
+            // call.
+            updateAutoRead();
             if (inputClosed && !paused) {
                 turns().input(actor -> finishInput());
             }
@@ -187,7 +189,6 @@ abstract class PausableConnection extends Connection {
             readAheadBytes -= next.capacity();
             append(next);
             decodeMore();
-            updateAutoRead();
             scheduleFlush();
         }
     }

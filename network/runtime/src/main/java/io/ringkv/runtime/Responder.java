@@ -157,7 +157,7 @@ final class Responder {
             connection.closeNow("its reply could not be encoded");
         } else if (negotiator.codec().isInReply()) {
             // Resuming asks the codec for the next request, once the client has read enough.
-            connection.pause(true);
+            connection.pause();
         }
     }
 
