@@ -40,7 +40,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The launchers' class path: target/lib/* -->
+            <!-- The launchers' class path: all jars in target/lib -->
             <id>collect-runtime-jars</id>
             <phase>package</phase>
             <goals>

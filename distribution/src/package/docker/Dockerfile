@@ -3,6 +3,7 @@ FROM eclipse-temurin:17-jre
 RUN useradd --system --home /var/lib/ringkv --create-home ringkv && install -d -o ringkv -m 750 /data /var/lib/ringkv-shared
 COPY bin /opt/ringkv/bin
 COPY lib /opt/ringkv/lib
+RUN RINGKV_DUMP_CLASSES=yes /opt/ringkv/bin/kv
 ENV PATH=/opt/ringkv/bin:$PATH RINGKV_REDIS_DIR=/data
 USER ringkv
 WORKDIR /var/lib/ringkv

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ringkv.integration.harness.Await;
 import io.ringkv.integration.harness.Tool;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,17 @@ class ClassArchiveTest {
     @TempDir
     Path home;
 
+    @BeforeEach
+    void install() throws IOException {
+        Path kv = Path.of(Tool.KV).toAbsolutePath();
+        Files.createDirectory(home.resolve("bin"));
+        Files.copy(kv, home.resolve("bin/kv"));
+        Files.copy(kv.resolveSibling("jvm.options"), home.resolve("bin/jvm.options"));
+        Files.createSymbolicLink(
+                home.resolve("lib"),
+                kv.resolveSibling("../distribution/target/lib").normalize());
+    }
+
     private List<String> cached(String ending) throws IOException {
         Path cache = home.resolve("cds");
         if (!Files.isDirectory(cache)) {
@@ -41,13 +53,6 @@ class ClassArchiveTest {
     /** Each dump would use a second of CPU time in the background, while the user runs the first commands. */
     @Test
     void onlyOneOfManyConcurrentFirstCommandsCreatesTheArchive() throws IOException {
-        Path kv = Path.of(Tool.KV).toAbsolutePath();
-        Files.createDirectory(home.resolve("bin"));
-        Files.copy(kv, home.resolve("bin/kv"));
-        Files.copy(kv.resolveSibling("jvm.options"), home.resolve("bin/jvm.options"));
-        Files.createSymbolicLink(
-                home.resolve("lib"),
-                kv.resolveSibling("../distribution/target/lib").normalize());
         String command = "sh bin/kv exists k --server 127.0.0.1:1 --timeout 100ms";
         // A stub that precedes the system's sync in PATH, and records which files exist when it is
         // called.
@@ -80,6 +85,20 @@ class ClassArchiveTest {
                 .doesNotContain(cached(".jsa"));
     }
 
+    @Test
+    void a_server_that_cannot_write_to_the_installation_uses_the_archive_of_the_package()
+            throws IOException {
+        Tool.Result dump = Tool.run(home, "", "env", "RINGKV_DUMP_CLASSES=yes", "sh", "bin/kv");
+        assertThat(dump.exitCode()).as("%s", dump).isZero();
+        // Root may write anywhere, so a stub refuses instead.
+        Path mkdir = Files.createDirectory(home.resolve("tools")).resolve("mkdir");
+        Files.writeString(mkdir, "#!/bin/sh\nexit 1\n");
+        assertThat(mkdir.toFile().setExecutable(true)).isTrue();
+
+        assertThat(cached("")).hasSize(1);
+        assertThat(flagsOfANode("")).contains(cached(".jsa"));
+    }
+
     private String flagsOfANode(String options) {
         return Tool.run(
                         home,
@@ -87,6 +106,7 @@ class ClassArchiveTest {
                         "env",
                         // A service's environment differs from that of the shell.
                         "TZ=UTC-13",
+                        "PATH=" + home.resolve("tools") + ":" + System.getenv("PATH"),
                         "KV_JAVA_OPTS=-XX:+PrintFlagsFinal " + options,
                         "sh",
                         "bin/kv",
