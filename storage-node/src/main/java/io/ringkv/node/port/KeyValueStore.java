@@ -1,10 +1,13 @@
 package io.ringkv.node.port;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -67,6 +70,31 @@ public interface KeyValueStore extends AutoCloseable {
     default byte @Nullable [] randomListedKey(int database, RandomGenerator random) {
         return KeyBisection.randomKey(
                 (from, backwards) -> scanKeyList(database, from, backwards), random);
+    }
+
+    /**
+     * Returns some keys of a slot, in an order that the store chooses. Successive samples reach all keys that are in the key list. They
+     * may also have the keys of tombstones, but no internal ones. A sample is shorter than the count only at the end of the slot.
+     *
+     * @param after the key of an earlier sample after which to continue; null to start anew
+     */
+    default List<byte[]> sampleKeys(int slot, byte @Nullable [] after, int count) {
+        List<byte[]> keys = new ArrayList<>();
+        byte[] from = after;
+        do {
+            try (RowCursor rows = scan(RowSpace.DATA, slot, from)) {
+                from = null;
+                while (from == null && keys.size() < count && rows.next()) {
+                    byte[] key = rows.key();
+                    if (PageKeys.isReserved(key)) {
+                        from = PageKeys.skipFrom(key);
+                    } else {
+                        keys.add(key);
+                    }
+                }
+            }
+        } while (from != null);
+        return keys;
     }
 
     /** Returns an approximate size. */

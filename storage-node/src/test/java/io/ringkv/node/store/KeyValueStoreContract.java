@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.record.StoredRequestId;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
@@ -18,8 +19,11 @@ import io.ringkv.protocol.Limits;
 import io.ringkv.protocol.record.RequestId;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -69,6 +73,35 @@ public abstract class KeyValueStoreContract extends RowSnapshotContract {
         changeKeyList("session:", false);
         changeKeyList("user:", false);
         assertThat(store.randomListedKey(0, new SplittableRandom(1))).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "5, 0", "32, 10", "3000, 0", "3000, 3000", "3, 5000"})
+    void successive_samples_have_each_listed_key_and_no_page(int keys, int pages) {
+        List<String> listed = new ArrayList<>();
+        try (StoreBatch batch = store.newBatch()) {
+            for (int i = 0; i < keys; i++) {
+                byte[] key = bytes("key" + i);
+                // The first sorts after the pages.
+                key[0] = key[1] = i == 0 ? (byte) 0xff : key[0];
+                batch.put(RowSpace.DATA, 1, key, bytes("value"));
+                batch.addToKeyList(1, key);
+                listed.add(Arrays.toString(key));
+            }
+            for (int i = 0; i < pages; i++) {
+                batch.put(RowSpace.DATA, 1, PageKeys.page(1, bytes("page" + i)), bytes("page"));
+            }
+            store.write(batch);
+        }
+        List<byte[]> sample = store.sampleKeys(1, null, 32);
+        List<byte[]> all = new ArrayList<>(sample);
+        while (sample.size() == 32 && all.size() <= keys) {
+            sample = store.sampleKeys(1, sample.get(31), 32);
+            all.addAll(sample);
+        }
+
+        assertThat(all.stream().map(Arrays::toString).sorted().toList())
+                .isEqualTo(listed.stream().sorted().toList());
     }
 
     private void changeKeyList(String prefix, boolean adds) {

@@ -1,6 +1,7 @@
 package io.ringkv.node.store.log;
 
 import io.ringkv.hashing.Slots;
+import io.ringkv.node.store.log.index.KeyChanges;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
@@ -21,13 +22,15 @@ final class LogState {
     final SlotRows slotRows = new SlotRows();
     private final Segments segments;
     private final OrderedKeys[] keyList = new OrderedKeys[Slots.DATABASES];
+    private final KeyChanges keyChanges;
     private final KeyRef key;
 
     private boolean isReplaying = true;
 
     LogState(PageMemory memory, Segments segments, long seed) {
         this.index = new SlotIndex(memory, seed);
-        this.orders = new SortedSlots(memory, index, this::keyList);
+        this.keyChanges = new KeyChanges(memory);
+        this.orders = new SortedSlots(memory, index, this::keyList, keyChanges);
         this.segments = segments;
         this.key = new KeyRef(seed);
         this.prefetch = new Prefetch(index, slotRows, seed);
@@ -66,6 +69,7 @@ final class LogState {
             }
             record += size;
         }
+        keyChanges.apply();
     }
 
     /** @param number that of the key in the {@link Prefetch} */
@@ -91,13 +95,13 @@ final class LogState {
      */
     private void addToKeyList() {
         if (index.setListed(key, true) || isReplaying) {
-            keyList[Slots.databaseOf(key.slot)].add(key.slot, key.bytes, key.from, key.length);
+            keyChanges.add(keyList[Slots.databaseOf(key.slot)], key);
         }
     }
 
     private void removeFromKeyList() {
         if (index.setListed(key, false) || isReplaying) {
-            keyList[Slots.databaseOf(key.slot)].remove(key.bytes, key.from, key.length);
+            keyChanges.remove(keyList[Slots.databaseOf(key.slot)], key);
         }
     }
 

@@ -11,6 +11,7 @@ import io.ringkv.node.store.AllSlotsCursor;
 import io.ringkv.node.store.RowKeys;
 import io.ringkv.node.store.Stalls;
 import io.ringkv.node.store.log.index.KeyRef;
+import io.ringkv.node.store.log.index.KeySampler;
 import io.ringkv.node.store.log.index.PageMemory;
 import io.ringkv.node.store.log.segment.DiskFiles;
 import io.ringkv.node.store.log.segment.LogPosition;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -198,6 +200,15 @@ public final class LogStore implements KeyValueStore {
     public byte @Nullable [] randomListedKey(int database, RandomGenerator random) {
         guard.check();
         return logState.keyList(database).randomKey(random);
+    }
+
+    @Override
+    public List<byte[]> sampleKeys(int slot, byte @Nullable [] after, int count) {
+        RowKeys.checkSlot(slot);
+        guard.check();
+        KeyRef last = after == null ? null : key.set(Records.number(RowSpace.DATA), slot, after);
+        List<byte[]> keys = KeySampler.sample(logState.index, slot, last, count);
+        return keys != null ? keys : KeyValueStore.super.sampleKeys(slot, after, count);
     }
 
     @Override

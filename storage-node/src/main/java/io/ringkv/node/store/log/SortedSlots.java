@@ -2,6 +2,7 @@ package io.ringkv.node.store.log;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.port.RowSpace;
+import io.ringkv.node.store.log.index.KeyChanges;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
@@ -38,6 +39,7 @@ final class SortedSlots {
     private final PageMemory memory;
     private final SlotIndex index;
     private final IntFunction<OrderedKeys> keyLists;
+    private final KeyChanges changes;
     private final OrderedKeys[][] orders = new OrderedKeys[Slots.ALL][];
     private final List<Watcher> cursors = new ArrayList<>();
     private int builtCount;
@@ -49,8 +51,16 @@ final class SortedSlots {
         void changed(KeyRef key, long old);
     }
 
-    /** @param keyLists the key list of each database */
-    SortedSlots(PageMemory memory, SlotIndex index, IntFunction<OrderedKeys> keyLists) {
+    /**
+     * @param keyLists the key list of each database
+     * @param changes the caller must apply them before a cursor is used
+     */
+    SortedSlots(
+            PageMemory memory,
+            SlotIndex index,
+            IntFunction<OrderedKeys> keyLists,
+            KeyChanges changes) {
+        this.changes = changes;
         this.keyLists = keyLists;
         this.memory = memory;
         this.index = index;
@@ -103,15 +113,16 @@ final class SortedSlots {
         if (spaces == null) {
             buildIfLarge(key.slot, sortOnDemandKeysMax());
         } else if (hasRow) {
-            spaces[key.space].add(key.slot, key.bytes, key.from, key.length);
+            changes.add(spaces[key.space], key);
         } else {
-            spaces[key.space].remove(key.bytes, key.from, key.length);
+            changes.remove(spaces[key.space], key);
             freeIfSmall(key.slot);
         }
     }
 
     /** A slot that is a whole database starts from its key list, which lacks only tombstones and pages. */
     private void build(int slot) {
+        changes.apply();
         int database = Slots.databaseOf(slot);
         OrderedKeys[] spaces = new OrderedKeys[SlotIndex.SPACES];
         for (int space = 0; space < SlotIndex.SPACES; space++) {
@@ -125,11 +136,9 @@ final class SortedSlots {
             boolean isCopied = database > 0 && page.listed(i);
             boolean hasRow = page.location(i) != RowLocation.NONE;
             if (hasRow && !isCopied) {
-                byte[] key = page.key(i);
-                spaces[page.space(i)].add(slot, key, 0, key.length);
+                spaces[page.space(i)].add(slot, page.key(i));
             } else if (isCopied && !hasRow) {
-                byte[] key = page.key(i);
-                spaces[DATA].remove(key, 0, key.length);
+                spaces[DATA].remove(page.key(i));
             }
         });
     }
@@ -139,6 +148,7 @@ final class SortedSlots {
         if (spaces != null
                 && cursors.isEmpty()
                 && index.entries(slot) < SORT_ON_DEMAND_KEYS_MAX / 4) {
+            changes.apply();
             for (OrderedKeys order : spaces) {
                 order.free();
             }

@@ -144,6 +144,26 @@ class LogStoreTest extends KeyValueStoreContract {
         }
     }
 
+    /** Eviction takes a part of each sample, and so would take keys in use if a sample had only those. */
+    @Test
+    void each_sample_of_a_database_has_keys_of_both_its_prefixes() {
+        int slot = Slots.ofDatabase(1);
+        try (StoreBatch batch = store.newBatch()) {
+            for (int i = 0; i < 4_000; i++) {
+                byte[] key = Rows.bytes((i % 2 == 0 ? "hot:" : "cold:") + i);
+                batch.put(RowSpace.DATA, slot, key, key);
+                batch.addToKeyList(slot, key);
+            }
+            store.write(batch);
+        }
+        byte[] after = null;
+        for (int i = 0; i < 30; i++) {
+            List<byte[]> sample = store.sampleKeys(slot, after, 128);
+            assertThat(sample.stream().map(key -> (char) key[0])).contains('h', 'c');
+            after = sample.get(sample.size() - 1);
+        }
+    }
+
     @Test
     void a_reopened_database_orders_its_rows_whether_they_are_listed_or_not() {
         int slot = Slots.ofDatabase(1);

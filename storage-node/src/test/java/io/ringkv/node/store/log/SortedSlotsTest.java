@@ -2,6 +2,7 @@ package io.ringkv.node.store.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ringkv.node.store.log.index.KeyChanges;
 import io.ringkv.node.store.log.index.KeyRef;
 import io.ringkv.node.store.log.index.OrderedKeys;
 import io.ringkv.node.store.log.index.PageMemory;
@@ -15,8 +16,8 @@ import java.nio.charset.StandardCharsets;
 class SortedSlotsTest {
     private final PageMemory memory = new PageMemory();
     private final SlotIndex index = new SlotIndex(memory, 1);
-    private final SortedSlots orders =
-            new SortedSlots(memory, index, database -> new OrderedKeys(memory));
+    private final SortedSlots orders = new SortedSlots(
+            memory, index, database -> new OrderedKeys(memory), new KeyChanges(memory));
 
     private void fill(int slot, int keys) {
         KeyRef key = new KeyRef(1);

@@ -1,20 +1,18 @@
 package io.ringkv.node.core.execution.maintenance;
 
 import io.ringkv.hashing.Slots;
-import io.ringkv.model.record.PageKeys;
 import io.ringkv.model.record.Row;
 import io.ringkv.model.settings.Eviction;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
 import io.ringkv.node.core.storage.rows.AccessTimes;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
-import io.ringkv.node.port.RowCursor;
-import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.view.SlotSet;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -122,38 +120,41 @@ final class EvictionCandidates {
 
     private int read(long now, long nowMs, PrimaryRole role) {
         int slot = role.slotNumber();
-        boolean needsRows = needsRows(role);
-        // Opening a cursor sorts the keys of a slot of database 0.
-        long rowsMax = Slots.databaseOf(slot) > 0
+        // The slots of database 0 take turns, so a large one needs a larger sample.
+        int count = Slots.databaseOf(slot) > 0
                 ? ROWS_PER_SLOT_MIN
-                : Math.max(
+                : (int) Math.max(
                         ROWS_PER_SLOT_MIN,
                         Math.min(ROWS_PER_SLOT_MAX, role.slot().counts().keys() / 4));
-        int read = 0;
-        int bytes = 0;
-        try (RowCursor cursor = rows.scan(RowSpace.DATA, slot, lastSampledKey[slot])) {
-            lastSampledKey[slot] = null;
-            while (read < rowsMax && bytes < BYTES_PER_SLOT && cursor.next()) {
-                Key key = new Key(slot, cursor.key());
-                if (PageKeys.isReserved(key.bytes())) {
-                    lastSampledKey[slot] = PageKeys.skipFrom(key.bytes());
-                    break;
-                }
-                read++;
-                lastSampledKey[slot] = key.bytes();
-                if (!needsRows) {
-                    pool.add(new Candidate(role, key, rankByUse(now, key)));
-                    continue;
-                }
-                Row cached = rows.peekCached(key);
-                Row row = cached == null ? Row.of(cursor.row()) : cached;
-                bytes += row.bytes().length;
-                if (isEvictable(row)) {
-                    pool.add(new Candidate(role, key, rank(now, nowMs, key, row)));
-                }
+        List<byte[]> sample = rows.sampleKeys(slot, lastSampledKey[slot], count);
+        Key[] keys = new Key[sample.size()];
+        Arrays.setAll(keys, i -> new Key(slot, sample.get(i)));
+        accessTimes.prefetch(keys);
+        int read = keys.length;
+        if (needsRows(role)) {
+            read = addWithRows(now, nowMs, role, keys);
+        } else {
+            for (Key key : keys) {
+                pool.add(new Candidate(role, key, rankByUse(now, key)));
             }
         }
+        boolean hasEnded = read == keys.length && read < count;
+        lastSampledKey[slot] = hasEnded ? null : keys[read - 1].bytes();
         return Math.max(1, read);
+    }
+
+    /** Returns the number of keys whose rows it has read. */
+    private int addWithRows(long now, long nowMs, PrimaryRole role, Key[] keys) {
+        int read = 0;
+        for (int bytes = 0; read < keys.length && bytes < BYTES_PER_SLOT; read++) {
+            Key key = keys[read];
+            Row row = rows.peekWithoutValue(key);
+            bytes += row == null ? 0 : row.bytes().length;
+            if (row != null && isEvictable(row)) {
+                pool.add(new Candidate(role, key, rank(now, nowMs, key, row)));
+            }
+        }
+        return read;
     }
 
     /** With a volatile policy, {@link #best} may have to read a whole sample, which is too much if the values are long. */

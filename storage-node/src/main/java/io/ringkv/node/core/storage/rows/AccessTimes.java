@@ -47,6 +47,10 @@ public final class AccessTimes {
     private int[] entries;
     private boolean countsAccesses;
 
+    /** Keeps the JIT compiler from eliminating the prefetch reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetchSink;
+
     public AccessTimes(NodeConfig config) {
         this.config = config;
         entries = new int[bucketsFor(config.storeLimit())];
@@ -98,6 +102,15 @@ public final class AccessTimes {
     /** Loads the key's entry into the CPU cache. The result is meaningless. */
     public int prefetch(Key key) {
         return entries[bucket(key)];
+    }
+
+    /** Loads the entries of these keys into the CPU cache. */
+    public void prefetch(Key[] keys) {
+        int read = 0;
+        for (Key key : keys) {
+            read += prefetch(key);
+        }
+        prefetchSink += read;
     }
 
     public void recordAccess(long now, Key key) {

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -505,6 +506,12 @@ public final class Rows {
     public byte @Nullable [] randomListedKey(int database, RandomGenerator random) {
         flush();
         return store.randomListedKey(database, random);
+    }
+
+    /** Returns some keys of a slot, this turn's included; see {@link KeyValueStore#sampleKeys}. */
+    public List<byte[]> sampleKeys(int slot, byte @Nullable [] after, int count) {
+        flushSlot(slot);
+        return store.sampleKeys(slot, after, count);
     }
 
     boolean hasUnwritten() {

@@ -88,6 +88,12 @@ public final class HashPage {
         return bytes.get(start + DEPTH_AT);
     }
 
+    /** Given a hash of this page, returns the first hash of the slot's next page; 0 after its last one. */
+    long hashAfter(long hash) {
+        int depth = depth();
+        return depth == 0 ? 0 : (hash | -1L >>> depth) + 1;
+    }
+
     public int size() {
         return PageMemory.sizeOf(bytes.get(start + SIZE_AT));
     }

@@ -24,11 +24,8 @@ public final class IndexWalk {
         while (slot < Slots.ALL) {
             pageSlot = slot;
             HashPage page = index.page(slot, hash);
-            int depth = page == null ? 0 : page.depth();
-            long hashes = depth == 0 ? 0 : 1L << Long.SIZE - depth;
-            hash = (hash & -hashes) + hashes;
-            if (hash == 0 || depth == 0) {
-                hash = 0;
+            hash = page == null ? 0 : page.hashAfter(hash);
+            if (hash == 0) {
                 slot++;
             }
             if (page != null) {

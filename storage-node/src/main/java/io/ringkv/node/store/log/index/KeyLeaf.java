@@ -89,7 +89,8 @@ public final class KeyLeaf {
         return bytes.getChar(start + REMOVED_AT);
     }
 
-    private int entry(int i) {
+    /** Returns the offset of an entry in the memory of its page. */
+    int entry(int i) {
         return start + bytes.getChar(start + OFFSETS_AT + 2 * i);
     }
 
@@ -107,25 +108,19 @@ public final class KeyLeaf {
         return key;
     }
 
-    /** Returns the key's number. If the key is not here, returns {@code -1 - n}, where n is the number it would get. */
-    int search(byte[] key, int from, int length) {
-        int low = 0;
-        int high = count() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int entry = entry(middle);
-            int order = PageKeys.compare(
-                    bytes, entry + KEY_AT, bytes.getShort(entry + LENGTH_AT), key, from, length);
-            if (order == 0) {
-                return middle;
-            }
-            if (order < 0) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return -1 - low;
+    /** Returns a negative number if the key of this {@link #entry} is the smaller one. */
+    int compare(int entry, byte[] key) {
+        return PageKeys.compare(bytes, entry + KEY_AT, bytes.getShort(entry + LENGTH_AT), key);
+    }
+
+    /** Loads an {@link #entry} into the CPU cache. The result is meaningless. */
+    int prefetch(int entry) {
+        return bytes.get(entry + LENGTH_AT);
+    }
+
+    /** Like {@link PageKeys#head(byte[], int)}, for the key of this {@link #entry}. */
+    long head(int entry, int prefixBytes) {
+        return PageKeys.head(bytes, entry + KEY_AT, bytes.getShort(entry + LENGTH_AT), prefixBytes);
     }
 
     boolean fits(int keyLength) {
@@ -137,11 +132,11 @@ public final class KeyLeaf {
         return OFFSETS_AT + usedBytes() + KEY_AT + keyLength + 2 <= end();
     }
 
-    void insert(int i, int slot, byte[] key, int from, int length) {
-        int entry = begin(i, KEY_AT + length);
+    void insert(int i, int slot, byte[] key) {
+        int entry = begin(i, KEY_AT + key.length);
         bytes.putShort(entry, (short) slot);
-        bytes.putShort(entry + LENGTH_AT, (short) length);
-        bytes.put(entry + KEY_AT, key, from, length);
+        bytes.putShort(entry + LENGTH_AT, (short) key.length);
+        bytes.put(entry + KEY_AT, key);
     }
 
     /** Appends an entry of another leaf. */

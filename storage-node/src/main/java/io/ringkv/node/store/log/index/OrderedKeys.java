@@ -1,127 +1,123 @@
 package io.ringkv.node.store.log.index;
 
 import io.ringkv.node.port.KeyCursor;
+import io.ringkv.node.store.log.index.LeafDirectory.Leaf;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
  * Keys in unsigned byte order, each with its slot. They are stored in off-heap leaves of 8 KiB, or more for long keys.
- * The heap has one map entry for each leaf, under a separator key that is not above the leaf's first key and above all
- * keys of the previous leaf.
+ * The heap has only the {@link LeafDirectory}.
  */
 public final class OrderedKeys {
-    private static final byte[] LOWEST = {};
-
     /** A full leaf grows, instead of being split, until it has space for this many keys. */
     private static final int KEYS_MIN = 7;
 
     private final PageMemory memory;
-    private final KeyLeaf leaf;
+    private final KeyLeaf page;
     private final KeyLeaf target;
-    private final TreeMap<byte[], Integer> leaves = new TreeMap<>(Arrays::compareUnsigned);
+    private final LeafSearch search;
+    private final LeafDirectory leaves = new LeafDirectory();
     private UnreadPages unread = UnreadPages.NONE;
     private long modCount;
 
-    /** The separators as of some modifications ago, since the map has no access by position. */
-    private byte[][] sampledSeparators = {};
-
-    private long sampledAt;
-
     public OrderedKeys(PageMemory memory) {
         this.memory = memory;
-        this.leaf = new KeyLeaf(memory);
+        this.page = new KeyLeaf(memory);
         this.target = new KeyLeaf(memory);
+        this.search = new LeafSearch(memory);
     }
 
     /** Loads the leaf from the saved index if it is not in memory yet. */
-    private Map.@Nullable Entry<byte[], Integer> loaded(
-            Map.@Nullable Entry<byte[], Integer> found) {
-        if (found == null || found.getValue() >= 0) {
-            return found;
+    private @Nullable Leaf loaded(@Nullable Leaf leaf) {
+        if (leaf != null && leaf.page < 0) {
+            leaf.page = unread.read(-1 - leaf.page);
         }
-        int page = unread.read(-1 - found.getValue());
-        leaves.put(found.getKey(), page);
-        return Map.entry(found.getKey(), page);
+        return leaf;
     }
 
-    private Map.@Nullable Entry<byte[], Integer> leafOf(byte[] key) {
-        return loaded(leaves.floorEntry(key));
-    }
-
-    private Map.@Nullable Entry<byte[], Integer> after(Map.Entry<byte[], Integer> leaf) {
-        return loaded(leaves.higherEntry(leaf.getKey()));
+    /** Returns null if there are no leaves. */
+    @Nullable
+    Leaf leafOf(byte[] key) {
+        return loaded(leaves.find(key));
     }
 
     /** Adds a key, or gives it another slot. */
-    public void add(int slot, byte[] bytes, int from, int length) {
-        modCount++;
-        byte[] key = Arrays.copyOfRange(bytes, from, from + length);
+    public void add(int slot, byte[] key) {
         if (leaves.isEmpty()) {
-            leaves.put(LOWEST, newLeaf(KeyLeaf.BYTES_MIN));
+            leaves.add(key, newPage(KeyLeaf.BYTES_MIN));
         }
-        while (true) {
-            Map.Entry<byte[], Integer> found = Objects.requireNonNull(leafOf(key));
-            int at = leaf.at(found.getValue()).search(key, 0, length);
-            if (at >= 0) {
-                leaf.slot(at, slot);
-                return;
-            }
-            if (leaf.fits(length)) {
-                leaf.insert(-1 - at, slot, key, 0, length);
-                return;
-            }
-            if (isWorthCompacting(length)) {
-                rewrite(found, leaf.size());
-            } else if (leaf.size() < KeyLeaf.BYTES_MAX
-                    && (leaf.count() < KEYS_MIN || length > leaf.size() / KEYS_MIN)) {
-                rewrite(found, 2 * leaf.size());
-            } else {
-                split(found, -1 - at);
-            }
+        Leaf leaf = Objects.requireNonNull(leafOf(key));
+        add(slot, key, leaf, search.find(leaf, key));
+    }
+
+    /** @param at the {@linkplain LeafSearch#result result} of the search for the key in its leaf */
+    void add(int slot, byte[] key, Leaf leaf, int at) {
+        leaf.changedAt = ++modCount;
+        page.at(leaf.page);
+        if (at >= 0) {
+            page.slot(at, slot);
+        } else if (page.fits(key.length)) {
+            page.insert(-1 - at, slot, key);
+        } else {
+            makeSpace(leaf, key.length, -1 - at);
+            add(slot, key);
+        }
+    }
+
+    private void makeSpace(Leaf leaf, int keyLength, int insertPosition) {
+        if (isWorthCompacting(keyLength)) {
+            rewrite(leaf, page.size());
+        } else if (page.size() < KeyLeaf.BYTES_MAX
+                && (page.count() < KEYS_MIN || keyLength > page.size() / KEYS_MIN)) {
+            rewrite(leaf, 2 * page.size());
+        } else {
+            split(leaf, insertPosition);
         }
     }
 
     /** A full leaf would otherwise be copied each time that one of its keys is deleted and set again. */
     private boolean isWorthCompacting(int keyLength) {
-        return leaf.wouldFit(keyLength + (leaf.count() < KEYS_MIN ? 0 : leaf.size() / 8));
+        return page.wouldFit(keyLength + (page.count() < KEYS_MIN ? 0 : page.size() / 8));
     }
 
-    public void remove(byte[] bytes, int from, int length) {
-        byte[] key = Arrays.copyOfRange(bytes, from, from + length);
-        Map.Entry<byte[], Integer> found = leafOf(key);
-        int at = found == null ? -1 : leaf.at(found.getValue()).search(key, 0, length);
-        if (at < 0 || found == null) {
+    public void remove(byte[] key) {
+        Leaf leaf = leafOf(key);
+        if (leaf != null) {
+            remove(leaf, search.find(leaf, key));
+        }
+    }
+
+    /** @param at the {@linkplain LeafSearch#result result} of the search for a key in its leaf */
+    void remove(Leaf leaf, int at) {
+        if (at < 0) {
             return;
         }
-        modCount++;
-        leaf.remove(at);
-        if (leaf.count() == 0 && (found.getKey() != LOWEST || leaves.size() == 1)) {
-            leaves.remove(found.getKey());
-            freeLeaf(found.getValue());
-        } else if (leaf.usedBytes() < leaf.size() / 4) {
-            mergeWithNext(found);
+        leaf.changedAt = ++modCount;
+        page.at(leaf.page).remove(at);
+        if (page.count() == 0 && (leaf.previous != null || leaf.next == null)) {
+            drop(leaf);
+        } else if (page.usedBytes() < page.size() / 4) {
+            mergeWithNext(leaf);
         }
     }
 
     /** Returns the leaf with the first key after the given one; null if there is none. */
     @Nullable
     KeyLeaf leafAfter(byte @Nullable [] key) {
-        Map.Entry<byte[], Integer> entry = key == null ? loaded(leaves.firstEntry()) : leafOf(key);
-        while (entry != null) {
-            leaf.at(entry.getValue());
-            int count = leaf.count();
+        Leaf leaf = key == null ? loaded(leaves.first()) : leafOf(key);
+        while (leaf != null) {
+            int count = page.at(leaf.page).count();
             boolean hasLaterKey = count > 0
-                    && (key == null || Arrays.compareUnsigned(leaf.key(count - 1), key) > 0);
+                    && (key == null || Arrays.compareUnsigned(page.key(count - 1), key) > 0);
             if (hasLaterKey) {
-                return leaf;
+                return page;
             }
-            entry = after(entry);
+            leaf = loaded(leaf.next);
         }
         return null;
     }
@@ -133,16 +129,16 @@ public final class OrderedKeys {
      */
     public void restore(byte[] first, int number, UnreadPages from) {
         unread = from;
-        leaves.put(leaves.isEmpty() ? LOWEST : first, -1 - number);
+        leaves.add(first, -1 - number);
     }
 
     /** Returns a copy, which is far cheaper than sorting the same keys again. */
     public OrderedKeys copy() {
         OrderedKeys copy = new OrderedKeys(memory);
-        for (var entry = loaded(leaves.firstEntry()); entry != null; entry = after(entry)) {
-            int page = newLeaf(leaf.at(entry.getValue()).size());
-            appendTo(page, entry.getValue(), 0, Integer.MAX_VALUE);
-            copy.leaves.put(entry.getKey(), page);
+        for (Leaf leaf = loaded(leaves.first()); leaf != null; leaf = loaded(leaf.next)) {
+            int copied = newPage(page.at(leaf.page).size());
+            appendTo(copied, leaf, 0, Integer.MAX_VALUE);
+            copy.leaves.add(leaf.separator, copied);
         }
         return copy;
     }
@@ -150,92 +146,94 @@ public final class OrderedKeys {
     /** Adds the keys of a saved leaf that overlaps earlier leaves. */
     public void addAll(KeyLeaf saved) {
         for (int i = 0; i < saved.count(); i++) {
-            byte[] key = saved.key(i);
-            add(saved.slot(i), key, 0, key.length);
+            add(saved.slot(i), saved.key(i));
         }
     }
 
-    private int newLeaf(int size) {
-        int page = memory.allocatePage(size);
-        target.clear(page, size);
-        return page;
+    private int newPage(int size) {
+        int number = memory.allocatePage(size);
+        target.clear(number, size);
+        return number;
     }
 
-    private void freeLeaf(int page) {
-        memory.freePage(page, target.at(page).size());
+    private void freePage(Leaf leaf) {
+        leaf.changedAt = modCount;
+        memory.freePage(leaf.page, target.at(leaf.page).size());
     }
 
-    private void rewrite(Map.Entry<byte[], Integer> old, int size) {
-        int next = newLeaf(size);
-        appendTo(next, old.getValue(), 0, leaf.count());
-        leaves.put(old.getKey(), next);
-        freeLeaf(old.getValue());
+    private void replacePage(Leaf leaf, int replacement) {
+        freePage(leaf);
+        leaf.page = replacement;
+    }
+
+    private void drop(Leaf leaf) {
+        leaves.remove(leaf);
+        freePage(leaf);
+    }
+
+    private void rewrite(Leaf leaf, int size) {
+        int rewritten = newPage(size);
+        appendTo(rewritten, leaf, 0, Integer.MAX_VALUE);
+        replacePage(leaf, rewritten);
     }
 
     /** An insert at the end moves only the last key, so that sequential inserts produce full leaves. */
-    private void split(Map.Entry<byte[], Integer> old, int insertPosition) {
-        int count = leaf.count();
+    private void split(Leaf leaf, int insertPosition) {
+        int count = page.count();
         int half = insertPosition == count ? count - 1 : Math.max(1, count / 2);
-        byte[] first = leaf.key(half);
-        byte[] separator = Arrays.copyOf(first, Arrays.mismatch(leaf.key(half - 1), first) + 1);
-        int left = newLeaf(leaf.sizeFor(0, half));
-        appendTo(left, old.getValue(), 0, half);
-        int right = newLeaf(leaf.sizeFor(half, count));
-        appendTo(right, old.getValue(), half, count);
-        leaves.put(old.getKey(), left);
-        leaves.put(separator, right);
-        freeLeaf(old.getValue());
+        byte[] first = page.key(half);
+        byte[] separator = Arrays.copyOf(first, Arrays.mismatch(page.key(half - 1), first) + 1);
+        int left = newPage(page.sizeFor(0, half));
+        appendTo(left, leaf, 0, half);
+        int right = newPage(page.sizeFor(half, count));
+        appendTo(right, leaf, half, count);
+        replacePage(leaf, left);
+        leaves.add(separator, right);
     }
 
     /** Merges a leaf with few keys with the next one if the result has some free space. */
-    private void mergeWithNext(Map.Entry<byte[], Integer> small) {
-        Map.Entry<byte[], Integer> next = after(small);
+    private void mergeWithNext(Leaf small) {
+        Leaf next = loaded(small.next);
         if (next == null) {
             return;
         }
-        int size = leaf.size();
-        int combinedBytes = leaf.usedBytes() + leaf.at(next.getValue()).usedBytes();
+        int size = page.size();
+        int combinedBytes = page.usedBytes() + page.at(next.page).usedBytes();
         if (combinedBytes > size / 4 * 3) {
             return;
         }
-        int merged = newLeaf(size);
-        appendTo(merged, small.getValue(), 0, Integer.MAX_VALUE);
-        appendTo(merged, next.getValue(), 0, Integer.MAX_VALUE);
-        leaves.remove(next.getKey());
-        leaves.put(small.getKey(), merged);
-        freeLeaf(small.getValue());
-        freeLeaf(next.getValue());
+        int merged = newPage(size);
+        appendTo(merged, small, 0, Integer.MAX_VALUE);
+        appendTo(merged, next, 0, Integer.MAX_VALUE);
+        replacePage(small, merged);
+        drop(next);
     }
 
-    private void appendTo(int page, int source, int from, int to) {
-        leaf.at(source);
-        target.at(page);
-        int end = Math.min(to, leaf.count());
+    private void appendTo(int number, Leaf source, int from, int to) {
+        page.at(source.page);
+        target.at(number);
+        int end = Math.min(to, page.count());
         for (int i = from; i < end; i++) {
-            target.append(leaf, i);
+            target.append(page, i);
         }
     }
 
     public void free() {
         modCount++;
-        leaves.values().forEach(this::freeLeaf);
+        for (Leaf leaf = leaves.first(); leaf != null; leaf = leaf.next) {
+            freePage(leaf);
+        }
         leaves.clear();
-        sampledSeparators = new byte[0][];
     }
 
     /** Returns a random key of a random leaf; null if there are no keys. */
     public byte @Nullable [] randomKey(RandomGenerator random) {
-        if (leaves.isEmpty()) {
+        Leaf leaf = leaves.random(random);
+        if (leaf == null) {
             return null;
         }
-        // Copying one separator for each modification adds little to their cost.
-        if (modCount - sampledAt >= sampledSeparators.length) {
-            sampledSeparators = leaves.keySet().toArray(byte[][]::new);
-            sampledAt = modCount;
-        }
-        Cursor cursor =
-                new Cursor(sampledSeparators[random.nextInt(sampledSeparators.length)], false);
-        cursor.next = random.nextInt(Math.max(1, cursor.currentLeaf.count()));
+        Cursor cursor = new Cursor(leaf.separator, false);
+        cursor.next = random.nextInt(Math.max(1, cursor.currentPage.count()));
         return cursor.next() ? cursor.key() : null;
     }
 
@@ -251,27 +249,28 @@ public final class OrderedKeys {
 
     /** Valid until the next change. */
     public final class Cursor implements KeyCursor {
-        private final KeyLeaf currentLeaf = new KeyLeaf(memory);
+        private final KeyLeaf currentPage = new KeyLeaf(memory);
         private final boolean backwards;
         private final long expectedModCount = modCount;
-        private Map.@Nullable Entry<byte[], Integer> entry;
+        private @Nullable Leaf leaf;
         private int next;
         private int current = -1;
 
         private Cursor(byte @Nullable [] from, boolean backwards) {
             this.backwards = backwards;
-            if (from == null) {
-                entry = loaded(backwards ? leaves.lastEntry() : leaves.firstEntry());
-                next = backwards && entry != null
-                        ? currentLeaf.at(entry.getValue()).count() - 1
-                        : 0;
-            } else {
-                entry = leafOf(from);
-                int at = entry == null
-                        ? 0
-                        : currentLeaf.at(entry.getValue()).search(from, 0, from.length);
+            enter(from != null ? leaves.find(from) : backwards ? leaves.last() : leaves.first());
+            if (from != null && leaf != null) {
+                int at = search.find(leaf, from);
                 int firstNotBelow = at < 0 ? -1 - at : at;
                 next = backwards ? firstNotBelow - 1 : firstNotBelow;
+            }
+        }
+
+        private void enter(@Nullable Leaf entered) {
+            leaf = loaded(entered);
+            if (leaf != null) {
+                currentPage.at(leaf.page);
+                next = backwards ? currentPage.count() - 1 : 0;
             }
         }
 
@@ -281,17 +280,13 @@ public final class OrderedKeys {
                 throw new IllegalStateException("the keys were modified while the cursor was open");
             }
             current = -1;
-            while (entry != null) {
-                currentLeaf.at(entry.getValue());
-                if (next >= 0 && next < currentLeaf.count()) {
+            while (leaf != null) {
+                if (next >= 0 && next < currentPage.count()) {
                     current = next;
                     next += backwards ? -1 : 1;
                     return true;
                 }
-                entry = backwards ? loaded(leaves.lowerEntry(entry.getKey())) : after(entry);
-                next = backwards && entry != null
-                        ? currentLeaf.at(entry.getValue()).count() - 1
-                        : 0;
+                enter(backwards ? leaf.previous : leaf.next);
             }
             return false;
         }
@@ -302,12 +297,12 @@ public final class OrderedKeys {
 
         @Override
         public int slot() {
-            return currentLeaf.slot(current());
+            return currentPage.slot(current());
         }
 
         @Override
         public byte[] key() {
-            return currentLeaf.key(current());
+            return currentPage.key(current());
         }
 
         private int current() {
@@ -319,7 +314,7 @@ public final class OrderedKeys {
 
         @Override
         public void close() {
-            entry = null;
+            leaf = null;
             current = -1;
         }
     }

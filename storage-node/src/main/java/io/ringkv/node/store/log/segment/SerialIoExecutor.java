@@ -20,8 +20,8 @@ public final class SerialIoExecutor {
     }
 
     /**
-     * Returns a single-thread executor whose thread exits soon when it is idle, so it needs no shutdown. The thread is in the
-     * caller's group, whoever submits the work, because an embedded cluster waits for its group when it closes.
+     * Returns a single-thread executor whose thread exits soon when it is idle, so it needs no shutdown. An embedded cluster waits for
+     * its thread group when it closes, so the thread belongs to the caller's group, not to that of the thread that submits a task.
      */
     public static Executor thread() {
         ThreadGroup group = Thread.currentThread().getThreadGroup();
