@@ -21,7 +21,7 @@ public interface KeyValueStore extends AutoCloseable {
     /** Returns the row, or null if there is none. */
     byte @Nullable [] get(RowSpace space, int slot, byte[] key);
 
-    /** Announces reads of the first of these keys, so that a store with an index in memory can overlap its cache misses. */
+    /** Announces reads of the first of these keys, so that a store can overlap their cache misses and disk reads. */
     default void prefetch(int[] slots, byte[][] keys, int count) {
         // It is only a hint.
     }

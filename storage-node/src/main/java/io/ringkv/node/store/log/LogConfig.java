@@ -19,6 +19,7 @@ import java.util.function.IntSupplier;
  * @param snapshotBytes the part of that memory that snapshots use; it does not count toward the limit
  * @param zeroFillBytes how many zeros are written ahead of small batches; 0 for none
  * @param concurrentSyncs how many syncs may be in flight
+ * @param readAheadThreads how many rows may be read ahead at once; 0 for none
  * @param recycles whether the files of old segments may be overwritten by now
  * @param storesOnDisk how many shards of a node divide the space that one small store may take
  */
@@ -31,6 +32,7 @@ public record LogConfig(
         AtomicLong snapshotBytes,
         int zeroFillBytes,
         int concurrentSyncs,
+        int readAheadThreads,
         BooleanSupplier recycles,
         IntSupplier storesOnDisk) {
     /** The shards of a node have one limit, because their indexes differ in size while slots move between them. */
@@ -40,6 +42,7 @@ public record LogConfig(
 
     private static final int ZERO_FILL_BYTES = 256 << 10;
     private static final int CONCURRENT_SYNCS = 4;
+    private static final int READ_AHEAD_THREADS = 16;
 
     private static final int TARGET_SEGMENTS = 64;
 
@@ -74,6 +77,7 @@ public record LogConfig(
                 snapshotBytes,
                 ZERO_FILL_BYTES,
                 CONCURRENT_SYNCS,
+                readAheadThreads,
                 mayRecycle,
                 storesOnDisk);
     }
@@ -98,6 +102,7 @@ public record LogConfig(
                 SNAPSHOT_BYTES_OF_PROCESS,
                 0,
                 1,
+                READ_AHEAD_THREADS,
                 () -> false,
                 shards);
     }

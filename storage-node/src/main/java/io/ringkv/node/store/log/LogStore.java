@@ -48,6 +48,7 @@ public final class LogStore implements KeyValueStore {
     private final LogState logState;
     private final LogAppender log;
     private final LogSyncer syncs;
+    private final ReadAhead readAhead;
     private final RowReader rows;
     private final Scans scans;
     private final SerialIoExecutor background;
@@ -69,8 +70,9 @@ public final class LogStore implements KeyValueStore {
         this.logState = recovery.logState;
         this.syncs = recovery.syncs;
         this.log = recovery.logAppender();
-        this.rows = new RowReader(segments, guard);
-        this.scans = new Scans(guard, logState, rows, recovery.storeId);
+        this.readAhead = new ReadAhead(segments, config.readAheadThreads());
+        this.rows = new RowReader(segments, guard, readAhead);
+        this.scans = new Scans(guard, logState, rows, readAhead, recovery.storeId);
         this.background = recovery.background;
         this.preallocator = recovery.preallocator;
         this.spares = recovery.spares;
@@ -107,6 +109,10 @@ public final class LogStore implements KeyValueStore {
     @Override
     public void prefetch(int[] slots, byte[][] keys, int count) {
         logState.prefetch.of(slots, keys, count);
+        // The caller is about to read the first row itself.
+        for (int i = 1; i < count && readAhead.isWorthwhile(); i++) {
+            readAhead.start(scans.location(Records.number(RowSpace.DATA), slots[i], keys[i]));
+        }
     }
 
     @Override
@@ -243,6 +249,7 @@ public final class LogStore implements KeyValueStore {
     @Override
     public void close() {
         if (guard.close()) {
+            readAhead.close();
             scans.closeSnapshots();
             memory.abandon();
             // The background thread may still be preparing the next file.

@@ -38,6 +38,7 @@ final class LogStoreSnapshot implements RowSnapshot, SortedSlots.Watcher {
     private final SlotIndex oldLocations;
     private final KeyRef key;
     private final Deque<Found> found = new ArrayDeque<>();
+    private boolean isFoundReadAhead;
     private @Nullable Found current;
 
     /** The slot that is being read; {@link SlotSet#SLOTS} at the end. */
@@ -160,6 +161,7 @@ final class LogStoreSnapshot implements RowSnapshot, SortedSlots.Watcher {
                 add(oldPage.location(i));
             }
         }
+        isFoundReadAhead = false;
         slotExhausted = last == HIGHEST_HASH;
         hash = last + 1;
     }
@@ -199,6 +201,10 @@ final class LogStoreSnapshot implements RowSnapshot, SortedSlots.Watcher {
 
     @Override
     public byte[] row() {
+        if (!isFoundReadAhead) {
+            isFoundReadAhead = true;
+            found.forEach(later -> scans.readAhead(later.location));
+        }
         return scans.row(SPACE, current().slot, current().key, current().location);
     }
 

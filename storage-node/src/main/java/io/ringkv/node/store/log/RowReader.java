@@ -23,6 +23,7 @@ final class RowReader {
 
     private final Segments segments;
     private final StoreGuard guard;
+    private final ReadAhead readAhead;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final byte[] reusedArray = new byte[BUFFER_BYTES];
     private final CRC32C crc = new CRC32C();
@@ -31,7 +32,8 @@ final class RowReader {
     private @Nullable Segment bufferedSegment;
     private long bufferedFrom;
 
-    RowReader(Segments segments, StoreGuard guard) {
+    RowReader(Segments segments, StoreGuard guard, ReadAhead readAhead) {
+        this.readAhead = readAhead;
         this.segments = segments;
         this.guard = guard;
     }
@@ -102,8 +104,10 @@ final class RowReader {
     }
 
     private void readIntoBuffer(Segment segment, long at, long length) throws IOException {
-        segment.file.read(
-                buffer.clear().limit((int) Math.max(0, Math.min(length, segment.length - at))), at);
+        readAhead.timedRead(
+                segment.file,
+                buffer.clear().limit((int) Math.max(0, Math.min(length, segment.length - at))),
+                at);
         buffer.flip();
         bufferedSegment = segment;
         bufferedFrom = at;

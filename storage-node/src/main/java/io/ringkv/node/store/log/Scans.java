@@ -18,12 +18,14 @@ final class Scans {
     private final StoreGuard guard;
     private final LogState logState;
     private final RowReader rows;
+    private final ReadAhead readAhead;
     private final KeyRef key;
     private final long seed;
     private final IdentityHashMap<RowCursor, Long> open = new IdentityHashMap<>();
     private long opened;
 
-    Scans(StoreGuard guard, LogState logState, RowReader rows, long seed) {
+    Scans(StoreGuard guard, LogState logState, RowReader rows, ReadAhead readAhead, long seed) {
+        this.readAhead = readAhead;
         this.guard = guard;
         this.logState = logState;
         this.rows = rows;
@@ -88,6 +90,13 @@ final class Scans {
 
     long location(int space, int slot, byte[] bytes) {
         return logState.index.get(key.set(space, slot, bytes));
+    }
+
+    /** Announces that a cursor will probably read this row soon. */
+    void readAhead(long location) {
+        if (readAhead.isWorthwhile()) {
+            readAhead.start(location);
+        }
     }
 
     byte[] row(int space, int slot, byte[] bytes, long location) {

@@ -11,6 +11,8 @@ import java.util.List;
 
 /** A cursor over a slot with few keys, which are copied and sorted when the cursor is opened. */
 final class SmallSlotCursor implements RowCursor {
+    private static final int READ_AHEAD_ROWS_MAX = 32;
+
     private record Entry(byte[] key, long location) {}
 
     private final Scans scans;
@@ -18,6 +20,8 @@ final class SmallSlotCursor implements RowCursor {
     private final int slot;
     private final List<Entry> entries = new ArrayList<>();
     private int next;
+    private int rowsRead;
+    private int nextToReadAhead;
     private @Nullable Entry current;
 
     SmallSlotCursor(Scans scans, int space, int slot, byte @Nullable [] after) {
@@ -57,6 +61,12 @@ final class SmallSlotCursor implements RowCursor {
 
     @Override
     public byte[] row() {
+        // Many callers need only a few rows, so the distance grows with the rows that were read.
+        int end = Math.min(entries.size(), next + Math.min(rowsRead++, READ_AHEAD_ROWS_MAX));
+        for (int i = Math.max(next, nextToReadAhead); i < end; i++) {
+            scans.readAhead(entries.get(i).location);
+            nextToReadAhead = i + 1;
+        }
         return scans.row(space, slot, current().key, current().location);
     }
 

@@ -18,6 +18,22 @@ final class LogConfigs {
                 new AtomicLong(),
                 0,
                 1,
+                0,
+                () -> false,
+                () -> 1);
+    }
+
+    static LogConfig readingAhead(int threads) {
+        return new LogConfig(
+                1 << 20,
+                1 << 20,
+                2,
+                64 << 20,
+                new AtomicLong(),
+                new AtomicLong(),
+                0,
+                1,
+                threads,
                 () -> false,
                 () -> 1);
     }
@@ -34,6 +50,7 @@ final class LogConfigs {
                 new AtomicLong(),
                 4_096,
                 4,
+                0,
                 recycles,
                 () -> 1);
     }

@@ -70,6 +70,7 @@ final class MemoryFiles implements LogFiles {
     private final TreeMap<String, MemoryFileContent> syncedNames = new TreeMap<>();
     private Runnable beforeChange = () -> {};
     private Runnable beforeForce = () -> {};
+    private Runnable beforeRead = () -> {};
     private long bytesLeft = Long.MAX_VALUE;
 
     /** Calls this before each change of a file or of the directory. */
@@ -80,6 +81,10 @@ final class MemoryFiles implements LogFiles {
     /** Calls this when the sync of a file has begun, and has not yet looked for errors. */
     void beforeEachForce(Runnable call) {
         beforeForce = call;
+    }
+
+    void beforeEachRead(Runnable call) {
+        beforeRead = call;
     }
 
     /** Drops all writes that are not synced. As in Linux, one sync of each open file reports that, and later ones succeed. */
@@ -184,6 +189,7 @@ final class MemoryFiles implements LogFiles {
 
         @Override
         public void read(ByteBuffer into, long at) throws IOException {
+            beforeRead.run();
             if (at <= unreadableAt && unreadableAt < at + into.remaining()) {
                 throw new IOException("Input/output error");
             }
