@@ -76,9 +76,10 @@ public interface KeyValueStore extends AutoCloseable {
      * Returns some keys of a slot, in an order that the store chooses. Successive samples reach all keys that are in the key list. They
      * may also have the keys of tombstones, but no internal ones. A sample is shorter than the count only at the end of the slot.
      *
+     * @param keysInSlot how many keys of the slot are in the key list, on which the order may depend
      * @param after the key of an earlier sample after which to continue; null to start anew
      */
-    default List<byte[]> sampleKeys(int slot, byte @Nullable [] after, int count) {
+    default List<byte[]> sampleKeys(int slot, long keysInSlot, byte @Nullable [] after, int count) {
         List<byte[]> keys = new ArrayList<>();
         byte[] from = after;
         do {

@@ -76,7 +76,7 @@ public abstract class KeyValueStoreContract extends RowSnapshotContract {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0", "5, 0", "32, 10", "3000, 0", "3000, 3000", "3, 5000"})
+    @CsvSource({"0, 0", "5, 0", "32, 10", "3000, 0", "3000, 3000", "3, 5000", "1500, 28000"})
     void successive_samples_have_each_listed_key_and_no_page(int keys, int pages) {
         List<String> listed = new ArrayList<>();
         try (StoreBatch batch = store.newBatch()) {
@@ -93,10 +93,10 @@ public abstract class KeyValueStoreContract extends RowSnapshotContract {
             }
             store.write(batch);
         }
-        List<byte[]> sample = store.sampleKeys(1, null, 32);
+        List<byte[]> sample = store.sampleKeys(1, keys, null, 32);
         List<byte[]> all = new ArrayList<>(sample);
         while (sample.size() == 32 && all.size() <= keys) {
-            sample = store.sampleKeys(1, sample.get(31), 32);
+            sample = store.sampleKeys(1, keys, sample.get(31), 32);
             all.addAll(sample);
         }
 

@@ -3,6 +3,7 @@ package io.ringkv.node.store.log;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -42,7 +43,9 @@ public record LogConfig(
 
     private static final int ZERO_FILL_BYTES = 256 << 10;
     private static final int CONCURRENT_SYNCS = 4;
-    private static final int READ_AHEAD_THREADS = 16;
+
+    /** On Windows, Java lets only one thread at a time read from a file. */
+    private static final int READ_AHEAD_THREADS = File.separatorChar == '\\' ? 0 : 16;
 
     private static final int TARGET_SEGMENTS = 64;
 

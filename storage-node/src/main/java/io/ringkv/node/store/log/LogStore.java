@@ -209,12 +209,14 @@ public final class LogStore implements KeyValueStore {
     }
 
     @Override
-    public List<byte[]> sampleKeys(int slot, byte @Nullable [] after, int count) {
+    public List<byte[]> sampleKeys(int slot, long keysInSlot, byte @Nullable [] after, int count) {
         RowKeys.checkSlot(slot);
         guard.check();
+        if (!KeySampler.suits(logState.index, slot, keysInSlot)) {
+            return KeyValueStore.super.sampleKeys(slot, keysInSlot, after, count);
+        }
         KeyRef last = after == null ? null : key.set(Records.number(RowSpace.DATA), slot, after);
-        List<byte[]> keys = KeySampler.sample(logState.index, slot, last, count);
-        return keys != null ? keys : KeyValueStore.super.sampleKeys(slot, after, count);
+        return KeySampler.sample(logState.index, slot, last, count);
     }
 
     @Override

@@ -72,9 +72,15 @@ final class ReadAhead {
 
     /** Starts to load a row, if there is one and the queue has space. */
     void start(long location) {
-        if (location != RowLocation.NONE) {
-            LogFile file = segments.of(location).file;
+        if (location == RowLocation.NONE) {
+            return;
+        }
+        LogFile file = segments.of(location).file;
+        try {
             threads.execute(() -> load(file, location));
+        } catch (OutOfMemoryError e) {
+            LOG.warn("cannot start a thread, so rows are no longer read ahead: {}", e.getMessage());
+            threads.setCorePoolSize(0);
         }
     }
 

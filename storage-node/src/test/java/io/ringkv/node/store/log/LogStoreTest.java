@@ -158,7 +158,7 @@ class LogStoreTest extends KeyValueStoreContract {
         }
         byte[] after = null;
         for (int i = 0; i < 30; i++) {
-            List<byte[]> sample = store.sampleKeys(slot, after, 128);
+            List<byte[]> sample = store.sampleKeys(slot, 4_000, after, 128);
             assertThat(sample.stream().map(key -> (char) key[0])).contains('h', 'c');
             after = sample.get(sample.size() - 1);
         }

@@ -96,7 +96,8 @@ class ClassArchiveTest {
         assertThat(mkdir.toFile().setExecutable(true)).isTrue();
 
         assertThat(cached("")).hasSize(1);
-        assertThat(flagsOfANode("")).contains(cached(".jsa"));
+        // With this option, the JVM prints no flags unless it accepts the archive.
+        assertThat(flagsOfANode("-Xshare:on")).contains(cached(".jsa"));
     }
 
     private String flagsOfANode(String options) {

@@ -30,7 +30,7 @@ final class EvictionCandidates {
     private static final int POOL_SIZE = 64;
 
     private static final int ROWS_PER_SLOT_MIN = 32;
-    private static final int ROWS_PER_SLOT_MAX = 128;
+    private static final int ROWS_PER_SLOT_MAX = Rows.PREFETCHED_KEYS_MAX;
     private static final int BYTES_PER_SLOT = 64 << 10;
 
     /** @param rank the lowest rank is evicted first */
@@ -120,13 +120,12 @@ final class EvictionCandidates {
 
     private int read(long now, long nowMs, PrimaryRole role) {
         int slot = role.slotNumber();
+        long keysInSlot = role.slot().counts().keys();
         // The slots of database 0 take turns, so a large one needs a larger sample.
         int count = Slots.databaseOf(slot) > 0
                 ? ROWS_PER_SLOT_MIN
-                : (int) Math.max(
-                        ROWS_PER_SLOT_MIN,
-                        Math.min(ROWS_PER_SLOT_MAX, role.slot().counts().keys() / 4));
-        List<byte[]> sample = rows.sampleKeys(slot, lastSampledKey[slot], count);
+                : (int) Math.max(ROWS_PER_SLOT_MIN, Math.min(ROWS_PER_SLOT_MAX, keysInSlot / 4));
+        List<byte[]> sample = rows.sampleKeys(slot, keysInSlot, lastSampledKey[slot], count);
         Key[] keys = new Key[sample.size()];
         Arrays.setAll(keys, i -> new Key(slot, sample.get(i)));
         accessTimes.prefetch(keys);
@@ -145,6 +144,10 @@ final class EvictionCandidates {
 
     /** Returns the number of keys whose rows it has read. */
     private int addWithRows(long now, long nowMs, PrimaryRole role, Key[] keys) {
+        long expected = BYTES_PER_SLOT
+                * role.slot().counts().keys()
+                / Math.max(1, role.slot().bytes());
+        rows.prefetch(keys, (int) Math.min(keys.length, expected));
         int read = 0;
         for (int bytes = 0; read < keys.length && bytes < BYTES_PER_SLOT; read++) {
             Key key = keys[read];

@@ -509,9 +509,9 @@ public final class Rows {
     }
 
     /** Returns some keys of a slot, this turn's included; see {@link KeyValueStore#sampleKeys}. */
-    public List<byte[]> sampleKeys(int slot, byte @Nullable [] after, int count) {
+    public List<byte[]> sampleKeys(int slot, long keysInSlot, byte @Nullable [] after, int count) {
         flushSlot(slot);
-        return store.sampleKeys(slot, after, count);
+        return store.sampleKeys(slot, keysInSlot, after, count);
     }
 
     boolean hasUnwritten() {

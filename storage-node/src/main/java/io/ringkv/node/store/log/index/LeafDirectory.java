@@ -36,9 +36,10 @@ final class LeafDirectory {
     }
 
     private Separators<Separators<Leaf>> root = new Separators<>();
+    private int count;
 
     boolean isEmpty() {
-        return root.size() == 0;
+        return count == 0;
     }
 
     @Nullable
@@ -65,19 +66,23 @@ final class LeafDirectory {
         return node.value(node.floor(key));
     }
 
-    /** The choice is not uniform. Returns null if there are no leaves. */
+    /** Returns null if there are no leaves. */
     @Nullable
     Leaf random(RandomGenerator random) {
         if (isEmpty()) {
             return null;
         }
-        Separators<Leaf> node = root.value(random.nextInt(root.size()));
-        return node.value(random.nextInt(node.size()));
+        int number = random.nextInt(count);
+        int inRoot = 0;
+        while (number >= root.value(inRoot).size()) {
+            number -= root.value(inRoot++).size();
+        }
+        return root.value(inRoot).value(number);
     }
 
     /** Adds a leaf, which takes a part of its predecessor's range. The first one gets all keys, whatever its separator. */
     Leaf add(byte[] separator, int page) {
-        if (isEmpty()) {
+        if (count++ == 0) {
             Leaf first = new Leaf(new byte[0], page);
             root.add(0, first.separator, new Separators<>());
             root.value(0).add(0, first.separator, first);
@@ -99,6 +104,7 @@ final class LeafDirectory {
 
     /** Gives a leaf's range to its predecessor. The first leaf can only be removed as the last one. */
     void remove(Leaf leaf) {
+        count--;
         if (leaf.previous != null) {
             link(leaf.previous, leaf.next);
         }
@@ -116,6 +122,7 @@ final class LeafDirectory {
 
     void clear() {
         root = new Separators<>();
+        count = 0;
     }
 
     private static void link(Leaf leaf, @Nullable Leaf next) {
