@@ -55,4 +55,12 @@ public final class SortedSetBuilder {
         store();
         return set;
     }
+
+    /** Like {@link #build}, for a temporary set that is only read by rank, and so needs no index of its members. */
+    public SortedSetValue buildForRanges() {
+        if (!buffered.isEmpty()) {
+            set.loadOrder(buffered.values());
+        }
+        return set;
+    }
 }

@@ -86,11 +86,16 @@ public final class SortedSetValue {
 
     /** Fills an empty set. */
     void load(Collection<ScoredMember> elements) {
+        loadOrder(elements);
+        indexIfPaged();
+    }
+
+    /** Like {@link #load}, for a set that is afterwards only read by rank. */
+    void loadOrder(Collection<ScoredMember> elements) {
         List<Entry> entries = new ArrayList<>(elements.size());
         elements.forEach(
                 each -> entries.add(new Entry(key(each.score(), each.member()), Entry.empty())));
         byScore.load(entries);
-        indexIfPaged();
     }
 
     private void indexIfPaged() {

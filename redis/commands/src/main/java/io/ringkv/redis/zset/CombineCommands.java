@@ -157,7 +157,7 @@ public final class CombineCommands {
     private static Declaration combine(String name, String options, Kind kind) {
         Handler.Data function = (args, keys, out) -> {
             CombineCommands command = new CombineCommands(args, keys, 1, kind);
-            SortedSetValue result = command.fill(keys.temporary());
+            SortedSetValue result = command.fill(keys.temporary()).buildForRanges();
             ScoredReplies.writeRange(
                     result, new IndexRange(0, result.size()), false, command.withScores, out);
         };
@@ -170,6 +170,7 @@ public final class CombineCommands {
         Handler.Data function =
                 (args, keys, out) -> out.integer(new CombineCommands(args, keys, 2, kind)
                         .fill(keys.replace(args.bytes(1), ValueType.ZSET))
+                        .build()
                         .size());
         return write(name + " destination numkeys key..." + options, -4, function)
                 .key(1, WRITE)
@@ -188,11 +189,11 @@ public final class CombineCommands {
         out.integer(count);
     }
 
-    private SortedSetValue fill(Head head) {
+    private SortedSetBuilder fill(Head head) {
         SortedSetBuilder result = new SortedSetBuilder(head);
         if (kind == Kind.UNION) {
             inputs.forEach(input -> addAll(input, result));
-            return result.build();
+            return result;
         }
         for (ScoredMember element : inputs.get(0).elements) {
             Double score =
@@ -201,7 +202,7 @@ public final class CombineCommands {
                 result.add(element.member(), score, aggregate);
             }
         }
-        return result.build();
+        return result;
     }
 
     private void addAll(Input input, SortedSetBuilder result) {
