@@ -213,6 +213,24 @@ class CollectionsTest {
                 .containsExactlyElementsOf(hash.values());
     }
 
+    /** The largest union exceeds the buffer in which it is sorted. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 2_000, 30_000})
+    void the_reply_of_a_union_has_what_would_be_stored(int size) throws RespException {
+        fill("ZADD k", "# member:#", size);
+        fill("ZADD other", "-1#.5 member:#", size / 2);
+        run("ZUNIONSTORE stored 2 k other");
+
+        List<String> stored = run("ZRANGE stored 0 -1 WITHSCORES").elements().stream()
+                .map(RespValue::text)
+                .toList();
+
+        assertThat(run("ZUNION 2 k other WITHSCORES").elements())
+                .map(RespValue::text)
+                .hasSize(2 * size)
+                .isEqualTo(stored);
+    }
+
     @ParameterizedTest
     @CsvSource({"COPY k r", "ZUNIONSTORE r 1 k"})
     void a_bulk_write_leaves_few_pages_which_are_split_only_when_they_grow(String command)
