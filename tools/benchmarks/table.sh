@@ -175,6 +175,7 @@ for load in '50 × 16' '50 × 1'; do
 done
 for command in set get; do row 'one server' "\`${command^^}\`, 10 kB" '50 × 1' $command 10000 10000; done
 for command in set get; do row 'one server' "\`${command^^}\`, 1 MB" '50 × 1' $command 100 1000000; done
+row 'one server' '`SET`, new keys' '50 × 16' set 1000000000
 for load in '50 × 16' '50 × 1' '1 × 1'; do row 'one server, slow disk' '`SET`' "$load" set; done
 for load in '50 × 16' '50 × 1'; do row 'one server, on a timer' '`SET`' "$load" set; done
 for command in set get; do row 'one server, beside Kvrocks' "\`${command^^}\`" '50 × 16' $command; done
