@@ -77,7 +77,7 @@ public interface KeyValueStore extends AutoCloseable {
      * may also have the keys of tombstones, but no internal ones. A sample is shorter than the count only at the end of the slot.
      *
      * @param keysInSlot how many keys of the slot are in the key list, on which the order may depend
-     * @param after the key of an earlier sample after which to continue; null to start anew
+     * @param after the key of an earlier sample after which to continue; null starts at the beginning
      */
     default List<byte[]> sampleKeys(int slot, long keysInSlot, byte @Nullable [] after, int count) {
         List<byte[]> keys = new ArrayList<>();
