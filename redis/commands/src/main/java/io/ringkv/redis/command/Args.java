@@ -127,6 +127,15 @@ public final class Args implements Invocation {
         return WholeNumber.parse(text);
     }
 
+    /** Parses the cursor of a scan, which is an unsigned number. */
+    public long cursor(int i) throws RespException {
+        try {
+            return Long.parseUnsignedLong(new String(words.get(i), StandardCharsets.US_ASCII));
+        } catch (NumberFormatException e) {
+            throw new RespException("ERR invalid cursor");
+        }
+    }
+
     /** Parses a count that may be 0. */
     public long notNegative(int i) throws RespException {
         return integer(i, 0, Long.MAX_VALUE, "value is out of range, must be positive");

@@ -4,7 +4,6 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigInteger;
 
 /**
  * The arguments of {@code SCAN}.
@@ -14,7 +13,7 @@ import java.math.BigInteger;
  * @param type the name of a type in lower case, which may be unknown
  */
 public record KeyScan(
-        String cursor,
+        long cursor,
         byte @Nullable [] pattern,
         long count,
         @Nullable String type) {
@@ -25,10 +24,7 @@ public record KeyScan(
             "invalid cursor: the scan has lost its position too often. Start again at 0, and pass each cursor on unchanged";
 
     public static KeyScan parse(Args args) throws RespException {
-        String cursor = args.text(1);
-        if (!cursor.matches("[0-9]{1,20}") || new BigInteger(cursor).bitLength() > Long.SIZE) {
-            throw new RespException("ERR invalid cursor");
-        }
+        long cursor = args.cursor(1);
         long count = 0;
         String type = null;
         byte[] pattern = null;

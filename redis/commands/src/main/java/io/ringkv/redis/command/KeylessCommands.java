@@ -121,7 +121,7 @@ final class KeylessCommands {
         // A client's page must be quick even if few keys match. Scripts usually read all pages.
         KeyFilter filter = new KeyFilter(glob.prefix(), inScript ? scan.pattern() : null, type);
         byte[] from = cursors.startOf(
-                Long.parseUnsignedLong(scan.cursor()), filter, keys.store(), inScript);
+                scan.cursor(), filter, keys.store(), inScript);
         List<byte[]> page =
                 type == null && scan.type() != null ? List.of() : list(filter, from, count, keys);
         out.array(2);

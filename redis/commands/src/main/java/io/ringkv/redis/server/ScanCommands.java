@@ -78,7 +78,7 @@ public final class ScanCommands {
         }
         ScanRequest scan = request(Verb.SCAN, Output.PACKED, call)
                 .with(Filter.of(options.pattern(), type))
-                .withCursor(KeyText.NUMERIC_CURSOR_PREFIX + options.cursor())
+                .withCursor(KeyText.NUMERIC_CURSOR_PREFIX + Long.toUnsignedString(options.cursor()))
                 .withLimit(Math.min(Math.max(options.count(), COUNT_MIN), COUNT_MAX));
         call.send(scan.toBuilder(), ReplyHandlers.single((reply, out) -> {
             String next = reply.field("cursor");

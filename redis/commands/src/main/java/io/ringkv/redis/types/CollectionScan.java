@@ -8,7 +8,6 @@ import io.ringkv.redis.wire.RespWriter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,11 +28,7 @@ public final class CollectionScan {
 
     public CollectionScan(Args args, Keyspace keys) throws RespException {
         this.keys = keys;
-        String digits = args.text(2);
-        if (!digits.matches("[0-9]{1,20}") || new BigInteger(digits).bitLength() > Long.SIZE) {
-            throw new RespException("ERR invalid cursor");
-        }
-        this.cursor = Long.parseUnsignedLong(digits);
+        this.cursor = args.cursor(2);
     }
 
     /**
