@@ -24,5 +24,8 @@ public final class Formats {
     /** Lets the log store overwrite the files of old segments, with salted checksums. */
     public static final int RECYCLED_SEGMENTS = 6;
 
+    /** Lets the index of tombstones have short keys in its own keys. */
+    public static final int INLINE_TOMBSTONE_KEYS = 6;
+
     private Formats() {}
 }

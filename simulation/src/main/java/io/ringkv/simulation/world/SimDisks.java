@@ -1,6 +1,7 @@
 package io.ringkv.simulation.world;
 
 import io.ringkv.hashing.Shards;
+import io.ringkv.node.core.storage.rows.TombstoneIndex;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.view.Disk;
@@ -78,9 +79,16 @@ public final class SimDisks {
         Map<String, String> rows = new TreeMap<>();
         try (RowCursor cursor = of(node).scan(space)) {
             while (cursor.next()) {
-                rows.put(
-                        cursor.slot() + " " + HexFormat.of().formatHex(cursor.key()),
-                        HexFormat.of().formatHex(cursor.row()));
+                // During an upgrade, replicas may index the same tombstone in different forms.
+                if (space == RowSpace.TOMBSTONE) {
+                    rows.put(
+                            cursor.slot() + " " + TombstoneIndex.version(cursor),
+                            HexFormat.of().formatHex(TombstoneIndex.deletedKey(cursor)));
+                } else {
+                    rows.put(
+                            cursor.slot() + " " + HexFormat.of().formatHex(cursor.key()),
+                            HexFormat.of().formatHex(cursor.row()));
+                }
             }
         }
         return rows;

@@ -165,6 +165,8 @@ final class NodeParts {
                 config.bounds().deltaLogBytes(),
                 memory);
         rows.useFlushMarks(table::flushMark);
+        views.listen((now, before, view) ->
+                rows.inlineTombstoneKeys(view.format() >= Formats.INLINE_TOMBSTONE_KEYS));
         if (ports.store().writesSlotStatePerBatch()) {
             rows.beforeWriting(slots::addStatesTo);
             views.listen((now, before, view) -> slots.limitJournal(

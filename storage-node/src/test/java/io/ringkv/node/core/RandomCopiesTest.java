@@ -56,6 +56,8 @@ class RandomCopiesTest {
         final Slot slot = new Slot(SLOT, new DirtySlots(), new StoredBytes());
 
         void apply(ReplicatedRecord record) {
+            // Both forms of the index meet during an upgrade.
+            rows.inlineTombstoneKeys(record.row().sequence() % 3 > 0);
             AppliedRecord.apply(rows, slot, new Key(SLOT, record.key()), record, false);
         }
 
@@ -97,7 +99,9 @@ class RandomCopiesTest {
             Map<String, Version> found = new TreeMap<>();
             try (RowCursor index = TombstoneIndex.after(rows, SLOT, Version.NONE)) {
                 while (index.next()) {
-                    found.put(HexFormat.of().formatHex(index.row()), TombstoneIndex.version(index));
+                    found.put(
+                            HexFormat.of().formatHex(TombstoneIndex.deletedKey(index)),
+                            TombstoneIndex.version(index));
                 }
             }
             return found;

@@ -4,7 +4,6 @@ import io.ringkv.redis.wire.RespException;
 
 import org.jspecify.annotations.Nullable;
 
-
 /**
  * The arguments of {@code SCAN}.
  *

@@ -120,8 +120,7 @@ final class KeylessCommands {
         ValueType type = scan.type() == null ? null : ValueType.named(scan.type());
         // A client's page must be quick even if few keys match. Scripts usually read all pages.
         KeyFilter filter = new KeyFilter(glob.prefix(), inScript ? scan.pattern() : null, type);
-        byte[] from = cursors.startOf(
-                scan.cursor(), filter, keys.store(), inScript);
+        byte[] from = cursors.startOf(scan.cursor(), filter, keys.store(), inScript);
         List<byte[]> page =
                 type == null && scan.type() != null ? List.of() : list(filter, from, count, keys);
         out.array(2);

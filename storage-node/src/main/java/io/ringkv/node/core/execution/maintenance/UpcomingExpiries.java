@@ -1,10 +1,14 @@
 package io.ringkv.node.core.execution.maintenance;
 
 import io.ringkv.model.record.Row;
+import io.ringkv.node.core.execution.read.KeyPrefetch;
 import io.ringkv.node.core.replication.primary.RoleTable;
 import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTotals;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The keys that are known to expire, so that no scan has to find them. Most wait in the compact {@link ExpirySchedule}. Once expiry
@@ -25,6 +29,7 @@ final class UpcomingExpiries {
     private static final int SCHEDULE_RETRIES_PER_INTERVAL = 12;
 
     private static final long RESIZE_NANOS = 1_000_000_000L;
+    private static final int GROUP_SIZE = 32;
 
     @FunctionalInterface
     interface Expirer {
@@ -34,6 +39,7 @@ final class UpcomingExpiries {
 
     private final RoleTable roles;
     private final Rows rows;
+    private final KeyPrefetch prefetch;
     private final SlotTotals totals;
     private final Expirer expirer;
     private final ExpirySchedule schedule;
@@ -52,6 +58,7 @@ final class UpcomingExpiries {
     UpcomingExpiries(MaintenanceContext context, Expirer expirer) {
         this.roles = context.roleTable();
         this.rows = context.rows();
+        this.prefetch = new KeyPrefetch(roles, rows, context.accessTimes());
         this.totals = context.totals();
         this.expirer = expirer;
         this.intervalMs = context.config().timing().housekeeping().purgeIntervalNanos() / 1_000_000;
@@ -157,10 +164,25 @@ final class UpcomingExpiries {
             cost += next == null ? 0 : expireQueued(now, next);
         }
         for (long cost = 0; cost < rowsMax && isScheduleDue; ) {
+            for (Key key : pollGroup(Math.min(GROUP_SIZE, rowsMax - cost))) {
+                cost += takeScheduled(now, key);
+            }
+        }
+    }
+
+    /** Removes due keys from the schedule, and prefetches their rows and slots. */
+    private List<Key> pollGroup(long countMax) {
+        List<Key> group = new ArrayList<>();
+        while (group.size() < countMax && isScheduleDue) {
             Key next = schedule.poll(dueMs());
             isScheduleDue = next != null;
-            cost += next == null ? 0 : takeScheduled(now, next);
+            if (next != null) {
+                group.add(next);
+                prefetch.add(next, KeyPrefetch.Use.DELETE);
+            }
         }
+        prefetch.run();
+        return group;
     }
 
     private int expireQueued(long now, Key key) {

@@ -19,7 +19,8 @@ public final class KeyPrefetch {
 
         /** The reply waits in another slot. */
         WRITE,
-        WRITE_AND_REPLY
+        WRITE_AND_REPLY,
+        DELETE
     }
 
     private static final int KEYS_MAX = Rows.PREFETCHED_KEYS_MAX;
@@ -38,9 +39,13 @@ public final class KeyPrefetch {
     private long sink;
 
     public KeyPrefetch(LocalSlots storage) {
-        this.accessTimes = storage.accessTimes();
-        this.roles = storage.roles();
-        this.rows = storage.rows();
+        this(storage.roles(), storage.rows(), storage.accessTimes());
+    }
+
+    public KeyPrefetch(RoleTable roles, Rows rows, AccessTimes accessTimes) {
+        this.accessTimes = accessTimes;
+        this.roles = roles;
+        this.rows = rows;
     }
 
     /** Ignores the keys beyond {@link #KEYS_MAX}. */
@@ -60,7 +65,9 @@ public final class KeyPrefetch {
         }
         boolean mayAddKeys = rows.prefetch(keys, count) > 0;
         for (int i = 0; i < count; i++) {
-            read += uses[i] == Use.READ ? 0 : keyRoles[i].slot().prefetch(mayAddKeys);
+            read += uses[i] == Use.READ
+                    ? 0
+                    : keyRoles[i].slot().prefetch(mayAddKeys || uses[i] == Use.DELETE);
             read += uses[i] == Use.WRITE_AND_REPLY ? keyRoles[i].prefetchForCommit() : 0;
         }
         sink += read;

@@ -96,6 +96,7 @@ public final class Rows {
     private long batches;
     private long storeReads;
     private boolean isAtomic;
+    private boolean inlinesTombstoneKeys;
 
     /** The size of the rows that the batch has only as deltas. */
     private long bytesOfChangedRows;
@@ -394,16 +395,15 @@ public final class Rows {
     /** Adds a tombstone to the index of tombstones by version, or removes it. */
     public void indexTombstone(Key key, Version tombstone, boolean exists) {
         if (exists) {
-            batch(key.slot())
-                    .put(
-                            RowSpace.TOMBSTONE,
-                            key.slot(),
-                            TombstoneIndex.indexKey(tombstone),
-                            key.bytes());
+            TombstoneIndex.add(batch(key.slot()), key, tombstone, inlinesTombstoneKeys);
         } else {
-            batch(key.slot())
-                    .delete(RowSpace.TOMBSTONE, key.slot(), TombstoneIndex.indexKey(tombstone));
+            TombstoneIndex.remove(batch(key.slot()), key, tombstone);
         }
+    }
+
+    /** Selects the form of new entries in the {@link TombstoneIndex}. */
+    public void inlineTombstoneKeys(boolean inlines) {
+        inlinesTombstoneKeys = inlines;
     }
 
     /** Keeps the request id of an overwritten record (rule I1). */

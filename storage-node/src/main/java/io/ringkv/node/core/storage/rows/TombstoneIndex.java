@@ -8,12 +8,24 @@ import io.ringkv.node.port.StoreBatch;
 import io.ringkv.protocol.record.Bytes;
 import io.ringkv.protocol.record.Version;
 
+import java.util.Arrays;
+
 /**
  * The index of tombstones by version, which lets a purge find the oldest ones without scanning the slot. At startup
  * this class checks that the index has exactly the stored tombstones, since older versions did not maintain it.
+ *
+ * <p>An entry's key is {@code term 8 | sequence 8}, and its row is the deleted key. From format 6 on, a short deleted key follows the
+ * version instead, so that a purge need not read the row from the log.
  */
 public final class TombstoneIndex {
     private static final int ENTRIES_PER_BATCH = 1_000;
+
+    private static final int VERSION_BYTES = 2 * Long.BYTES;
+
+    /** A longer key would take too much of the memory for the store's index. */
+    private static final int INLINE_BYTES_MAX = 128;
+
+    private static final byte[] EMPTY = {};
 
     private final KeyValueStore store;
     private long expectedChecksum;
@@ -22,8 +34,26 @@ public final class TombstoneIndex {
         this.store = store;
     }
 
-    static byte[] indexKey(Version version) {
-        byte[] indexKey = new byte[2 * Long.BYTES];
+    static void add(StoreBatch batch, Key key, Version version, boolean mayInline) {
+        boolean isInline = mayInline && key.bytes().length <= INLINE_BYTES_MAX;
+        batch.put(
+                RowSpace.TOMBSTONE,
+                key.slot(),
+                indexKey(version, isInline ? key.bytes() : EMPTY),
+                isInline ? EMPTY : key.bytes());
+    }
+
+    /** Removes the entry, whichever form it has. */
+    static void remove(StoreBatch batch, Key key, Version version) {
+        batch.delete(RowSpace.TOMBSTONE, key.slot(), indexKey(version, EMPTY));
+        if (key.bytes().length <= INLINE_BYTES_MAX) {
+            batch.delete(RowSpace.TOMBSTONE, key.slot(), indexKey(version, key.bytes()));
+        }
+    }
+
+    private static byte[] indexKey(Version version, byte[] suffix) {
+        byte[] indexKey = new byte[VERSION_BYTES + suffix.length];
+        System.arraycopy(suffix, 0, indexKey, VERSION_BYTES, suffix.length);
         Bytes.putLong(indexKey, 0, version.term());
         Bytes.putLong(indexKey, Long.BYTES, version.sequence());
         return indexKey;
@@ -35,9 +65,19 @@ public final class TombstoneIndex {
         return new Version(Bytes.getLong(indexKey, 0), Bytes.getLong(indexKey, Long.BYTES));
     }
 
+    /** Returns the deleted key at the current position of such a cursor. */
+    public static byte[] deletedKey(RowCursor indexed) {
+        byte[] indexKey = indexed.key();
+        return indexKey.length > VERSION_BYTES
+                ? Arrays.copyOfRange(indexKey, VERSION_BYTES, indexKey.length)
+                : indexed.row();
+    }
+
     /** Returns the tombstones of a slot above a version, the oldest first. */
     public static RowCursor after(Rows rows, int slot, Version version) {
-        return rows.scan(RowSpace.TOMBSTONE, slot, indexKey(version));
+        byte[] highestKey = new byte[INLINE_BYTES_MAX];
+        Arrays.fill(highestKey, (byte) 0xff);
+        return rows.scan(RowSpace.TOMBSTONE, slot, indexKey(version, highestKey));
     }
 
     /**
@@ -93,7 +133,7 @@ public final class TombstoneIndex {
             while (rows.next()) {
                 Row row = Row.of(rows.row());
                 if (row.isTombstone()) {
-                    batch.put(RowSpace.TOMBSTONE, rows.slot(), indexKey(row.version()), rows.key());
+                    add(batch, new Key(rows.slot(), rows.key()), row.version(), false);
                     changes = flushIfFull(batch, changes + 1);
                 }
             }

@@ -10,12 +10,18 @@ import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.record.RequestId;
 import io.ringkv.protocol.record.Version;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
 /**
  * Removes what is below a slot's raised watermarks: request ids below the session floor (rule I2), and tombstones at or
  * below the purge watermark (rule D2). A tombstone stays while it carries a request id that is still recognised. The
  * primary and the replicas do this at the same log position, so their digests stay equal.
  */
 public final class WatermarkCleanup {
+    private record Indexed(byte[] indexKey, Key key, Version version) {}
+
     private WatermarkCleanup() {}
 
     public static void raise(Rows rows, Slot slot, SlotWatermarks marks) {
@@ -76,26 +82,50 @@ public final class WatermarkCleanup {
     }
 
     private static void dropTombstones(Rows rows, Slot slot, RowCursor tombstones, Version before) {
+        List<Indexed> group = new ArrayList<>();
         while (tombstones.next()) {
             Version version = TombstoneIndex.version(tombstones);
             if (version.compareTo(slot.watermarks().purged()) > 0) {
-                return;
+                break;
             }
-            Key key = new Key(slot.number(), tombstones.row());
-            Row row = rows.peek(key);
-            // A disk may have lost the row.
-            if (row == null || !row.isTombstone() || !row.version().equals(version)) {
-                rows.indexTombstone(key, version, false);
-                continue;
-            }
-            RequestId id = row.requestId();
-            boolean idIsNeeded =
-                    id != null && id.sessionCreatedMs() >= slot.watermarks().floorMs();
-            slot.counts().purged(version.compareTo(before) > 0, !idIsNeeded);
-            if (!idIsNeeded) {
-                drop(rows, slot, key, row);
+            Key key = new Key(slot.number(), TombstoneIndex.deletedKey(tombstones));
+            group.add(new Indexed(tombstones.key(), key, version));
+            if (group.size() == Rows.PREFETCHED_KEYS_MAX) {
+                dropGroup(rows, slot, group, before);
             }
         }
+        dropGroup(rows, slot, group, before);
+    }
+
+    /** The cache misses of a group overlap. */
+    private static void dropGroup(Rows rows, Slot slot, List<Indexed> group, Version before) {
+        Key[] keys = new Key[group.size()];
+        Arrays.setAll(keys, i -> group.get(i).key);
+        rows.prefetch(keys, keys.length);
+        for (Indexed indexed : group) {
+            if (tryDrop(rows, slot, indexed, before)) {
+                rows.batch(slot.number())
+                        .delete(RowSpace.TOMBSTONE, slot.number(), indexed.indexKey);
+            }
+        }
+        group.clear();
+    }
+
+    /** Returns false if the tombstone stays for its request id. */
+    private static boolean tryDrop(Rows rows, Slot slot, Indexed indexed, Version before) {
+        Row row = rows.peek(indexed.key);
+        // A disk may have lost the row.
+        if (row == null || !row.isTombstone() || !row.version().equals(indexed.version)) {
+            return true;
+        }
+        RequestId id = row.requestId();
+        boolean idIsNeeded =
+                id != null && id.sessionCreatedMs() >= slot.watermarks().floorMs();
+        slot.counts().purged(indexed.version.compareTo(before) > 0, !idIsNeeded);
+        if (!idIsNeeded) {
+            drop(rows, slot, indexed.key, row);
+        }
+        return !idIsNeeded;
     }
 
     private static void drop(Rows rows, Slot slot, Key key, Row tombstone) {
@@ -104,6 +134,5 @@ public final class WatermarkCleanup {
         slot.changeBytes(-(key.bytes().length + tombstone.bytes().length));
         rows.batch(slot.number()).delete(RowSpace.DATA, slot.number(), key.bytes());
         rows.invalidate(key);
-        rows.indexTombstone(key, tombstone.version(), false);
     }
 }

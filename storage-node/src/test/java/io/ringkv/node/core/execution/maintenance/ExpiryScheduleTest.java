@@ -77,10 +77,27 @@ class ExpiryScheduleTest {
     }
 
     @Test
+    void it_has_space_for_one_expiry_of_every_key() {
+        int keys = 100_000;
+        for (int i = 1; i <= keys; i++) {
+            add(SLOT, "session:123456789012345678901234567890:" + i, 60_000 + i);
+            if (i % 1_000 == 0) {
+                schedule.resize(i);
+            }
+        }
+
+        assertThat(schedule.horizonMs(SLOT)).isEqualTo(HOUR_MS);
+        assertThat(pollAll(Long.MAX_VALUE)).hasSize(keys);
+    }
+
+    @Test
     void it_does_not_grow_while_one_key_gets_new_expiries() {
         schedule.resize(1);
         for (int i = 0; i < 1_000_000; i++) {
             add(SLOT, "session", 60_000 + i / 10);
+            if (i % 1_000 == 0) {
+                schedule.resize(1);
+            }
         }
 
         assertThat(account.used(Purpose.EXPIRIES)).isLessThan(300 << 10);
