@@ -1,7 +1,7 @@
 package io.ringkv.simulation.world;
 
 import io.ringkv.hashing.Shards;
-import io.ringkv.node.core.storage.rows.TombstoneIndex;
+import io.ringkv.node.core.StoredRows;
 import io.ringkv.node.port.RowCursor;
 import io.ringkv.node.port.RowSpace;
 import io.ringkv.protocol.view.Disk;
@@ -79,11 +79,8 @@ public final class SimDisks {
         Map<String, String> rows = new TreeMap<>();
         try (RowCursor cursor = of(node).scan(space)) {
             while (cursor.next()) {
-                // During an upgrade, replicas may index the same tombstone in different forms.
                 if (space == RowSpace.TOMBSTONE) {
-                    rows.put(
-                            cursor.slot() + " " + TombstoneIndex.version(cursor),
-                            HexFormat.of().formatHex(TombstoneIndex.deletedKey(cursor)));
+                    rows.put(cursor.slot() + " " + StoredRows.describeTombstone(cursor), "");
                 } else {
                     rows.put(
                             cursor.slot() + " " + HexFormat.of().formatHex(cursor.key()),

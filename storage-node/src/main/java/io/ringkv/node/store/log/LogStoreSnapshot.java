@@ -168,7 +168,7 @@ final class LogStoreSnapshot implements RowSnapshot, SortedSlots.Watcher {
 
     /** Returns the highest hash of the page that covers the current hash. */
     private long highestHashOf(@Nullable HashPage page) {
-        return page == null || page.depth() == 0 ? HIGHEST_HASH : hash | -1L >>> page.depth();
+        return page == null ? HIGHEST_HASH : page.hashAfter(hash) - 1;
     }
 
     /**

@@ -89,7 +89,7 @@ public final class HashPage {
     }
 
     /** Given a hash of this page, returns the first hash of the slot's next page; 0 after its last one. */
-    long hashAfter(long hash) {
+    public long hashAfter(long hash) {
         int depth = depth();
         return depth == 0 ? 0 : (hash | -1L >>> depth) + 1;
     }
