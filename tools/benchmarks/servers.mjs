@@ -25,11 +25,12 @@ export async function run(program, ...words) {
 }
 export const cli = (port, ...words) => run("valkey-cli", "-h", HOST, "-p", port, ...words);
 
-/** Polls until the condition holds. An exception counts as false. */
+/** Polls until the condition holds. An exception counts as false, unless a program is not installed. */
 export async function until(what, condition) {
   let last;
   for (const deadline = Date.now() + WAIT_MS; Date.now() < deadline; await pause(100)) {
     if (await condition().catch((error) => void (last = error))) return;
+    if (last?.syscall?.startsWith("spawn")) throw last;
   }
   throw new Error(`not within ${WAIT_MS / 1000} s: ${what}`, { cause: last });
 }

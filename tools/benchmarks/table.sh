@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Prints the main table of docs/reference/performance.md: valkey-benchmark against RingKV with default options, a peer
-# (Valkey with appendfsync always) and Valkey with everysec, as medians of interleaved runs. It takes about 20 minutes.
+# (Valkey with appendfsync always) and Valkey with everysec, as medians of interleaved runs. It takes about 25 minutes.
 # Usage: tools/benchmarks/table.sh [runs] [seconds a run] [pattern]. The pattern selects rows, as in 'one server.*GET'.
 # Needs a built checkout, cc, and valkey-server, valkey-cli, valkey-benchmark 9 and kvrocks (conda-forge has them).
 set -euo pipefail
@@ -90,7 +90,7 @@ start() {
             ;;
     esac
     for port in $(ports); do await "the server on port $port" valkey-cli -e -p "$port" set ready yes; done
-    # The optimizing compiler finishes the paths that all commands share.
+    # The optimizing compiler starts with the paths that all commands share.
     valkey-benchmark -p $ringkv_port -t set,get -r 100000 -P 16 --duration $((6 * $(wc -w <<<"$ringkv_pids"))) >/dev/null
 }
 
@@ -118,10 +118,19 @@ prepare() {
 
 ratio_to() { awk "BEGIN {printf \"%.2f\", $(median ours 1) / $(median "$1" 1)}"; }
 
+# Each new command makes the JVMs compile again. This runs it until that takes under a twentieth of a core, but at most 30 times.
+warm_up() {
+    local before run
+    for run in {1..30}; do
+        before=$(compiler_millis "$ringkv_pids")
+        "${ours[@]}" >/dev/null
+        ((run < 3 || $(compiler_millis "$ringkv_pids") - before > 50 * seconds)) || break
+    done
+}
+
 # Prints a row from the commands in the arrays "ours", "theirs" and "on_timer", which may be empty. Arguments: setup, title, load.
 compare() {
-    # Each new command makes the JVMs compile again.
-    for _ in $(seq $((3 + 2 * $(wc -w <<<"$ringkv_pids")))); do "${ours[@]}" >/dev/null; done
+    warm_up
     "${theirs[@]}" >/dev/null
     "${on_timer[@]}" >/dev/null
     rm -f "$work"/{ours,theirs,on_timer}
