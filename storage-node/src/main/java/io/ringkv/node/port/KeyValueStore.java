@@ -7,6 +7,7 @@ import io.ringkv.protocol.view.SlotSet;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -74,13 +75,23 @@ public interface KeyValueStore extends AutoCloseable {
 
     /**
      * Returns some keys of a slot, in an order that the store chooses. Successive samples reach all keys that are in the key list. They
-     * may also have the keys of tombstones, but no internal ones. A sample is shorter than the count only at the end of the slot.
+     * may also have the keys of tombstones in database 0, but no internal ones. A sample is shorter than the count only at the end of the slot.
      *
      * @param keysInSlot how many keys of the slot are in the key list, on which the order may depend
      * @param after the key of an earlier sample after which to continue; null starts at the beginning
      */
     default List<byte[]> sampleKeys(int slot, long keysInSlot, byte @Nullable [] after, int count) {
         List<byte[]> keys = new ArrayList<>();
+        if (Slots.databaseOf(slot) > 0) {
+            // Tombstones would use up the database's share of the samples, and so spare its keys.
+            byte[] first = after == null ? null : Arrays.copyOf(after, after.length + 1);
+            try (KeyCursor listed = scanKeyList(Slots.databaseOf(slot), first, false)) {
+                while (keys.size() < count && listed.next()) {
+                    keys.add(listed.key());
+                }
+            }
+            return keys;
+        }
         byte[] from = after;
         do {
             try (RowCursor rows = scan(RowSpace.DATA, slot, from)) {

@@ -31,7 +31,7 @@ final class ExpirySchedule {
     private static final int CHUNK_OVERHEAD_BYTES = 96;
 
     /** Writes that keep replacing an expiry would otherwise fill the budget, however little data there is. */
-    private static final int ENTRIES_PER_KEY = 2;
+    private static final int BYTES_PER_KEY = 16;
 
     private static final int BYTES_MIN = 256 << 10;
 
@@ -63,12 +63,6 @@ final class ExpirySchedule {
     private long horizonMsMax = Long.MAX_VALUE;
 
     private long bytesMax = BYTES_MIN;
-
-    // What has been added since the last resize
-    private long addedEntries;
-    private long addedBytes;
-
-    private long meanEntryBytes;
 
     ExpirySchedule(long periodMs, MemoryAccount account) {
         this.periodMs = periodMs;
@@ -106,8 +100,6 @@ final class ExpirySchedule {
         }
         System.arraycopy(key, 0, chunk.bytes, chunk.end, key.length);
         chunk.end += size;
-        addedEntries++;
-        addedBytes += size;
         Bytes.putShort(chunk.bytes, chunk.end - TRAILER_BYTES, key.length);
         Bytes.putShort(chunk.bytes, chunk.end - Short.BYTES, slot);
         if (memory.bytes() > bytesMax) {
@@ -135,12 +127,7 @@ final class ExpirySchedule {
 
     /** @param keys the number of keys in the slots that this node leads */
     void resize(long keys) {
-        meanEntryBytes = addedEntries == 0 ? meanEntryBytes : addedBytes / addedEntries;
-        addedEntries = 0;
-        addedBytes = 0;
-        bytesMax = Math.min(
-                BYTES_MIN + ENTRIES_PER_KEY * meanEntryBytes * keys,
-                account.fairShare(Purpose.EXPIRIES));
+        bytesMax = Math.min(BYTES_MIN + BYTES_PER_KEY * keys, account.fairShare(Purpose.EXPIRIES));
         if (memory.bytes() < bytesMax / 2) {
             horizonMsMax = Long.MAX_VALUE;
         }

@@ -2,7 +2,6 @@ package io.ringkv.node.core.execution.maintenance;
 
 import io.ringkv.hashing.Slots;
 import io.ringkv.node.core.replication.primary.PrimaryRole;
-import io.ringkv.node.core.storage.slot.SlotCounts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +11,8 @@ import java.util.function.Predicate;
 
 /**
  * Chooses the slot to sample next for eviction. Each of the databases 1–15 is one slot, however many keys it has. So
- * each database is sampled in proportion to its number of keys and tombstones, since samples have both. The slots of
- * database 0 share its proportion round-robin.
+ * each database is sampled in proportion to its number of keys, and the slots of database 0 share its proportion
+ * round-robin.
  */
 final class SampledSlots {
     /** How long the key counts of all slots are cached. */
@@ -21,7 +20,7 @@ final class SampledSlots {
 
     private static final class DatabaseShare {
         final List<PrimaryRole> roles = new ArrayList<>();
-        long rows;
+        long keys;
         /** The rows that should have been sampled from this database by now, minus those that were. */
         double deficit;
 
@@ -44,7 +43,7 @@ final class SampledSlots {
 
     private final List<DatabaseShare> shares = new ArrayList<>();
     private final Predicate<PrimaryRole> mayHaveEvictable;
-    private long rows;
+    private long keys;
     private long countsValidUntil;
     private @Nullable DatabaseShare lastChosen;
 
@@ -63,22 +62,20 @@ final class SampledSlots {
             count(roles);
         }
         // One extra, for keys that were added after the count.
-        shares.forEach(share -> share.rowsLeft = share.rows + 1);
+        shares.forEach(share -> share.rowsLeft = share.keys + 1);
     }
 
     private void count(List<PrimaryRole> roles) {
-        rows = 0;
+        keys = 0;
         for (DatabaseShare share : shares) {
             share.roles.clear();
-            share.rows = 0;
+            share.keys = 0;
         }
         for (PrimaryRole role : roles) {
             DatabaseShare share = shares.get(Slots.databaseOf(role.slot().number()));
             share.roles.add(role);
-            SlotCounts counts = role.slot().counts();
-            long sampled = counts.keys() == 0 ? 0 : counts.keys() + counts.tombstones();
-            share.rows += sampled;
-            rows += sampled;
+            share.keys += role.slot().counts().keys();
+            keys += role.slot().counts().keys();
         }
     }
 
@@ -111,13 +108,13 @@ final class SampledSlots {
     }
 
     /** Records how many rows were read from the slot that was returned last. */
-    void recordRead(int read) {
+    void recordRead(int rows) {
         for (DatabaseShare share : shares) {
-            share.deficit += (double) read * share.rows / Math.max(1, rows);
+            share.deficit += (double) rows * share.keys / Math.max(1, keys);
         }
         if (lastChosen != null) {
-            lastChosen.deficit -= read;
-            lastChosen.rowsLeft -= read;
+            lastChosen.deficit -= rows;
+            lastChosen.rowsLeft -= rows;
         }
     }
 }
