@@ -8,7 +8,7 @@ public enum RowSpace {
     REQUEST,
     /** a slot's metadata: synced term, position, and the watermarks for request ids and tombstones. */
     SLOT,
-    /** a tombstone's version -> its key, so that the oldest ones are found without reading the slot. */
+    /** the tombstones by version, so that the oldest ones are found without reading the slot. */
     TOMBSTONE,
     /** a sequence number -> a staged chunk of a slot transfer, which is applied once all chunks are here. */
     COPY,

@@ -268,6 +268,8 @@ public final class TransferWriter {
             Row row = Row.of(incomingKey.row());
             rows.setListed(key, row.holdsKey());
             if (row.isTombstone()) {
+                // A damaged disk may have lost the row, but kept its entry in the other form.
+                rows.indexTombstone(key, row.version(), false);
                 rows.indexTombstone(key, row.version(), true);
             }
         }
