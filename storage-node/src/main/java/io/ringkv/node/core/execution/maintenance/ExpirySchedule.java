@@ -9,7 +9,9 @@ import io.ringkv.protocol.record.Bytes;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -31,7 +33,7 @@ final class ExpirySchedule {
     private static final int CHUNK_OVERHEAD_BYTES = 96;
 
     /** Writes that keep replacing an expiry would otherwise fill the budget, however little data there is. */
-    private static final int BYTES_PER_KEY = 16;
+    private static final int ENTRIES_PER_KEY = 2;
 
     private static final int BYTES_MIN = 256 << 10;
 
@@ -39,6 +41,7 @@ final class ExpirySchedule {
         final byte[] bytes;
         final @Nullable Chunk previous;
         int end;
+        int entries;
 
         Chunk(int length, @Nullable Chunk previous) {
             this.bytes = new byte[length];
@@ -63,6 +66,8 @@ final class ExpirySchedule {
     private long horizonMsMax = Long.MAX_VALUE;
 
     private long bytesMax = BYTES_MIN;
+    private long entriesMax;
+    private long entries;
 
     ExpirySchedule(long periodMs, MemoryAccount account) {
         this.periodMs = periodMs;
@@ -102,7 +107,9 @@ final class ExpirySchedule {
         chunk.end += size;
         Bytes.putShort(chunk.bytes, chunk.end - TRAILER_BYTES, key.length);
         Bytes.putShort(chunk.bytes, chunk.end - Short.BYTES, slot);
-        if (memory.bytes() > bytesMax) {
+        chunk.entries++;
+        entries++;
+        if (isAbove(1)) {
             shrink();
         }
     }
@@ -115,34 +122,65 @@ final class ExpirySchedule {
             return null;
         }
         Chunk chunk = first.getValue();
-        int slot = Bytes.getShort(chunk.bytes, chunk.end - Short.BYTES);
-        int keyEnd = chunk.end - TRAILER_BYTES;
-        chunk.end = keyEnd - Bytes.getShort(chunk.bytes, keyEnd);
+        Key key = keyBefore(chunk, chunk.end);
+        chunk.end -= key.bytes().length + TRAILER_BYTES;
+        chunk.entries--;
+        entries--;
         if (chunk.end == 0) {
             memory.release(chunk.memoryBytes());
             periods.compute(first.getKey(), (any, emptied) -> chunk.previous);
         }
-        return new Key(slot, Arrays.copyOfRange(chunk.bytes, chunk.end, keyEnd));
+        return key;
+    }
+
+    /** Returns some of the keys that {@link #poll} would return next. */
+    List<Key> peek(long untilMs, int countMax) {
+        List<Key> keys = new ArrayList<>();
+        Map.Entry<Long, Chunk> first = periods.firstEntry();
+        if (first != null && first.getKey() <= untilMs) {
+            for (int end = first.getValue().end; end > 0 && keys.size() < countMax; ) {
+                Key key = keyBefore(first.getValue(), end);
+                keys.add(key);
+                end -= key.bytes().length + TRAILER_BYTES;
+            }
+        }
+        return keys;
+    }
+
+    private static Key keyBefore(Chunk chunk, int end) {
+        int keyEnd = end - TRAILER_BYTES;
+        return new Key(
+                Bytes.getShort(chunk.bytes, end - Short.BYTES),
+                Arrays.copyOfRange(
+                        chunk.bytes, keyEnd - Bytes.getShort(chunk.bytes, keyEnd), keyEnd));
     }
 
     /** @param keys the number of keys in the slots that this node leads */
     void resize(long keys) {
-        bytesMax = Math.min(BYTES_MIN + BYTES_PER_KEY * keys, account.fairShare(Purpose.EXPIRIES));
-        if (memory.bytes() < bytesMax / 2) {
+        bytesMax = account.fairShare(Purpose.EXPIRIES);
+        entriesMax = ENTRIES_PER_KEY * keys;
+        if (!isAbove(0.5)) {
             horizonMsMax = Long.MAX_VALUE;
         }
         shrink();
     }
 
+    /** Whether the schedule has more than this part of its limit. */
+    private boolean isAbove(double part) {
+        return memory.bytes() > part * bytesMax
+                || memory.bytes() > part * BYTES_MIN && entries > part * entriesMax;
+    }
+
     /** Drops an eighth more than it must, because lowering the horizons visits every slot. */
     void shrink() {
-        if (memory.bytes() <= bytesMax && !memory.mustShrink()) {
+        if (!isAbove(1) && !memory.mustShrink()) {
             return;
         }
-        long keptBytes = Math.min(memory.bytes(), bytesMax) / 8 * 7;
-        while (memory.bytes() > keptBytes || memory.mustShrink()) {
+        long keptBytes = memory.bytes() / 8 * 7;
+        while (memory.bytes() > keptBytes || isAbove(7.0 / 8) || memory.mustShrink()) {
             Map.Entry<Long, Chunk> last = Objects.requireNonNull(periods.pollLastEntry());
             for (Chunk chunk = last.getValue(); chunk != null; chunk = chunk.previous) {
+                entries -= chunk.entries;
                 memory.release(chunk.memoryBytes());
             }
             horizonMsMax = Math.min(horizonMsMax, last.getKey() - periodMs);

@@ -7,7 +7,6 @@ import io.ringkv.node.core.storage.rows.Key;
 import io.ringkv.node.core.storage.rows.Rows;
 import io.ringkv.node.core.storage.slot.SlotTotals;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -29,7 +28,7 @@ final class UpcomingExpiries {
     private static final int SCHEDULE_RETRIES_PER_INTERVAL = 12;
 
     private static final long RESIZE_NANOS = 1_000_000_000L;
-    private static final int GROUP_SIZE = 32;
+    private static final int PREFETCHED_KEYS = 32;
 
     @FunctionalInterface
     interface Expirer {
@@ -163,26 +162,20 @@ final class UpcomingExpiries {
             isQueueDue = next != null;
             cost += next == null ? 0 : expireQueued(now, next);
         }
-        for (long cost = 0; cost < rowsMax && isScheduleDue; ) {
-            for (Key key : pollGroup(Math.min(GROUP_SIZE, rowsMax - cost))) {
-                cost += takeScheduled(now, key);
-            }
+        for (long cost = 0, prefetched = 0; cost < rowsMax && isScheduleDue; prefetched--) {
+            prefetched = prefetched > 0 ? prefetched : prefetchScheduled();
+            Key next = schedule.poll(dueMs());
+            isScheduleDue = next != null;
+            cost += next == null ? 0 : takeScheduled(now, next);
         }
     }
 
-    /** Removes due keys from the schedule, and prefetches their rows and slots. */
-    private List<Key> pollGroup(long countMax) {
-        List<Key> group = new ArrayList<>();
-        while (group.size() < countMax && isScheduleDue) {
-            Key next = schedule.poll(dueMs());
-            isScheduleDue = next != null;
-            if (next != null) {
-                group.add(next);
-                prefetch.add(next, KeyPrefetch.Use.DELETE);
-            }
-        }
+    /** Loads the rows and slots of the next due keys into the CPU cache. Returns their number. */
+    private int prefetchScheduled() {
+        List<Key> keys = schedule.peek(dueMs(), PREFETCHED_KEYS);
+        keys.forEach(key -> prefetch.add(key, KeyPrefetch.Use.DELETE));
         prefetch.run();
-        return group;
+        return keys.size();
     }
 
     private int expireQueued(long now, Key key) {

@@ -53,6 +53,8 @@ class ExpiryScheduleTest {
         add(SLOT + 1, "in a slot that has not been scanned", 1_000);
 
         assertThat(pollAll(1_999)).isEmpty();
+        assertThat(schedule.peek(1_999, 1)).isEmpty();
+        assertThat(schedule.peek(2_000, 1)).containsExactly(new Key(SLOT, longKey.getBytes(UTF_8)));
         assertThat(pollAll(2_000)).containsExactlyInAnyOrder("7 first", "16390 ", "7 " + longKey);
         assertThat(pollAll(Long.MAX_VALUE)).containsExactly("7 later");
         assertThat(account.used(Purpose.EXPIRIES)).isZero();
@@ -86,8 +88,11 @@ class ExpiryScheduleTest {
             }
         }
 
+        add(SLOT, "a", 30_000);
+        schedule.resize(keys + 1);
+
         assertThat(schedule.horizonMs(SLOT)).isEqualTo(HOUR_MS);
-        assertThat(pollAll(Long.MAX_VALUE)).hasSize(keys);
+        assertThat(pollAll(Long.MAX_VALUE)).hasSize(keys + 1);
     }
 
     @Test
