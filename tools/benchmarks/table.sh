@@ -148,7 +148,8 @@ row() {
     prepare "$1" "$2" "$3" || return 0
     local port options=(-c "${3%% *}" -P "${3##* }" -r "${5:-100000}" -d "${6:-3}")
     for port in $(ports); do
-        [[ $4 != *get ]] || valkey-benchmark -p "$port" -t set "${options[@]}" -n "${5:-100000}" --sequential &>/dev/null
+        [[ $4 != *get && $4 != set || $2 == *'new keys' ]] ||
+            valkey-benchmark -p "$port" -t set "${options[@]}" -n "${5:-100000}" --sequential &>/dev/null
     done
     ours=(run "$ringkv_pids" 1 -p "$ringkv_port" -t "$4" "${options[@]}")
     theirs=(run "$peer_pids" 1 -p "$peer_port" -t "$4" "${options[@]}")
