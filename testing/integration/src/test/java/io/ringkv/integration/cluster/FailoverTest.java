@@ -37,6 +37,8 @@ class FailoverTest {
     @BeforeAll
     static void start() throws IOException {
         cluster = RealCluster.start(3);
+        // Long pipelines would colocate database 0, after which only one node leads keys.
+        cluster.setColocation("off");
     }
 
     @AfterAll
